@@ -58,10 +58,19 @@ test("on the day the agents beat every fixed size, and the visitor's line races 
   await expect(page).toHaveURL(/show=fixed:1\b/);
   expect((await readRun(page))?.nowUs).toBe(80_000_000);
 
-  await plot.getByRole("button", { name: /^At \d\.\d s: tried \d sizes/ }).press("Enter");
-  await expect(evidence(page)).toContainText(/^Why \d+, at \d\ss\?.*within all error budgets.*was 2/);
+  await expect(plot.locator(".tuning-labels").last()).toContainText("pre-approved up to 32");
+  await plot
+    .getByRole("button", { name: /: controller: 2 to \d+$/ })
+    .first()
+    .press("Enter");
+  await expect(evidence(page)).toContainText(/^Why \d+, at \d+\ss\?.*approved a range up to 32/);
+  await expect(evidence(page).getByRole("listitem").last()).toHaveText(/\d+ → \d+ /);
   await page.setViewportSize({ width: 390, height: 844 });
   await expect.poll(() => listLabelFaults(plot)).toEqual([]);
+  await evidence(page).getByRole("button", { name: "The range's vote" }).press("Enter");
+  await expect(page.locator(".topic-outcome")).toContainText(
+    "“Let the controller raise the batch size up to 32” was accepted",
+  );
 });
 
 test("the visitor's own surge is repeated with fixed values, and one of them is enough", async ({ page }) => {
@@ -75,6 +84,8 @@ test("the visitor's own surge is repeated with fixed values, and one of them is 
   await expect(headline(page)).toHaveText(/^A fixed batch size of \d+ is enough here\./);
   expect(await readTotal(page, "best")).toBeLessThanOrEqual(await readTotal(page, "agents"));
   expect(await readTotal(page, "untuned")).toBeGreaterThan(1_000);
+  await page.getByRole("button", { name: /^At \d\.\d s: tried \d sizes/ }).press("Enter");
+  await expect(evidence(page)).toContainText(/^Why \d+, at \d\ss\?.*(error budgets|objectives).*was 2/);
   await seek(page, 2);
   await expect.poll(() => readTotal(page, "untuned")).toBe(0);
   await choose(page, /^Tune it yourself/);

@@ -18,6 +18,7 @@ import { openVariant } from "#analysis/variants/open-variant.ts";
 import { type VariantRecord, VariantRecorder } from "#analysis/variants/recorder.ts";
 import { describeError, labelNode, ok } from "#beam/base/index.ts";
 import { sumBy } from "#beam/numeric/index.ts";
+import { readMoves } from "#mabeam/platform/index.ts";
 import { readVariables, variablesOf } from "#mabeam/variables/index.ts";
 import type { MetricSeries, RunAssigns, ViewName } from "./assigns/views.ts";
 import { withMeasurementSeries } from "./board/measurement-board.ts";
@@ -216,9 +217,10 @@ function curvesOf(run: Run): RunCurves {
         return { atUs: activation?.atUs ?? 0, variable: name, value };
       }),
   );
+  const moves = readMoves(run.world.nodes).map(({ atUs, variable, value }) => ({ atUs, variable, value }));
   return {
     telemetry: { timeS, series: { ...readClientSeries(run, timeS), ...withMeasurementSeries(run, series) } },
-    variables: { history },
+    variables: { history: [...history, ...moves].toSorted((a, b) => a.atUs - b.atUs) },
   };
 }
 

@@ -23,7 +23,6 @@ const WARNINGS: Readonly<Record<Warning, string>> = {
 
 const MOVE_REASONS: Partial<Record<MoveRecord["cause"], string>> = {
   late: "Answers began to come late",
-  load_rose: "Traffic was rising",
   load_fell: "Traffic had fallen",
 };
 

@@ -2,7 +2,6 @@
 
 import {
   type InterestVote,
-  isReturn,
   listTeamVariables,
   type RangeChange,
   readControl,
@@ -41,8 +40,6 @@ export interface TimedProposal {
   readonly isUsers: boolean;
   /** Whether a user's code proposed it, on a variable that belongs to that user's own team. */
   readonly isTeams: boolean;
-  /** Whether the agents went back to earlier values with it. */
-  readonly isReturn: boolean;
   readonly range: RangeChange | undefined;
   readonly openedUs: number;
   readonly decidedUs: number | undefined;
@@ -91,7 +88,6 @@ export function readTimedProposals(run: Run): readonly TimedProposal[] {
       openedUs,
       decidedUs,
       isTeams: teamVariables.includes(name) && !isUsers,
-      isReturn: isReturn(nodes, id),
       activeUs: own && timeOf(own),
       range: changes[0] && readRangeChange(nodes, changes[0]),
       rolledBackUs,

@@ -6,6 +6,7 @@ import {
   readSource,
   readTeam,
   readTuning,
+  readValuesInForce,
   TRAINING_OBJECTIVES,
 } from "#mabeam/platform/index.ts";
 import type { Source, Trial } from "#mabeam/tuning/model/index.ts";
@@ -167,7 +168,7 @@ function cueOf({ notes, world }: Run, episodes: readonly Episode[]): Cue | undef
     ({ proposal, startUs, variables }) =>
       proposal?.proposer === "person" && startUs >= atUs && variables.includes(action.target),
   );
-  const isKnown = variableOf(readTeam(world.nodes), action.target) !== undefined;
+  const isKnown = Object.hasOwn(readValuesInForce(world.nodes), action.target);
   return isKnown && world.nowUs - (episode?.endUs ?? atUs) < HOLD_US.own
     ? { atUs, variable: action.target, episode }
     : undefined;

@@ -2,6 +2,7 @@
 
 import {
   type Evidence,
+  readControl,
   readEvidence,
   readFeatureVariable,
   readProposableSettings,
@@ -108,7 +109,13 @@ export function readSearch(run: Run, focus: Focus): SearchData | null {
       agreed: { [name]: variable.value, ...valuesIn("baseValue") },
       team: evidence[0] && { values: valuesIn("value"), evidence: evidence[0] },
     });
-  const agreed = { [name]: variable.value, ...tried.agreed, ...valuesIn("baseValue") };
+  const controlled = readControl(nodes, name)?.value;
+  const agreed = {
+    [name]: variable.value,
+    ...tried.agreed,
+    ...(controlled != null && changes.length === 0 && { [name]: controlled }),
+    ...valuesIn("baseValue"),
+  };
   const second = changes.find((one) => one.variable !== name)?.variable ?? tried.coupled;
   const other = variableOf(readTeam(nodes), second ?? "");
   const specs: SearchData["specs"] =
@@ -129,8 +136,8 @@ export function readSearch(run: Run, focus: Focus): SearchData | null {
     isRelative: variable.spec.metric === undefined && tried.quantity.name === "validation loss",
     target: tried.target,
     ...datedIfOvertaken(run, name, trials.at(-1)),
-    points: pointsOf(withoutSpoiled(run, tried), specs, placeOf),
-    base: { place: placeOf({}), isCurrent: agreed[name] === variable.value },
+    points: pointsOf(withoutSpoiled(run, tried, untilUs), specs, placeOf),
+    base: { place: placeOf({}), isCurrent: agreed[name] === (controlled ?? variable.value) },
     candidate: changes.length === 0 ? null : { place, standing: standingOf(focus) },
     evidence:
       value === undefined
@@ -139,9 +146,11 @@ export function readSearch(run: Run, focus: Focus): SearchData | null {
   };
 }
 
-/** Leaves out each value whose newest trial a fault has spoiled, because its figure may be the fault's. */
-function withoutSpoiled(run: Run, tried: TriedValues): TriedValues {
-  const trials = readObservedTrials(run).filter((one) => one.source === "live" && one.verdict !== null);
+/** Leaves out each value whose newest trial up to `untilUs` a fault has spoiled, because its figure may be the fault's. */
+function withoutSpoiled(run: Run, tried: TriedValues, untilUs: number): TriedValues {
+  const trials = readObservedTrials(run).filter(
+    (one) => one.source === "live" && one.verdict !== null && (one.startedUs ?? 0) <= untilUs,
+  );
   const isKept = ({ values }: TriedValues["points"][number]): boolean => {
     const trial = trials.findLast(({ changes }) => includesValues(values, valuesOf(changes)));
     return trial === undefined || !isSpoiled(trial) || includesValues(tried.agreed, values);

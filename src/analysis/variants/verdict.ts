@@ -90,7 +90,7 @@ export interface VerdictWords {
   readonly intervention: Intervention | null;
   readonly tuner: Tuner;
   readonly variable: VariableWords;
-  readonly period: "day" | "run";
+  readonly period: "day" | "day so far" | "run";
   /** The best fixed value, with its unit. */
   readonly best: string;
   /** The variable's value, while it is frozen. */
@@ -153,6 +153,7 @@ export function describeTuning(verdict: Verdict, totals: Totals, words: VerdictW
   if (intervention !== null) return describeSharedRun(verdict, totals, words, intervention);
   const [who, subject] = [TUNER_TITLES[tuner], nameSubject(words.variable)];
   const fixed = `A fixed ${subject} of ${words.best}`;
+  const soFar = period === "day so far" ? " so far" : "";
   const [own, ofBest] = [agents.lost, best?.lost ?? 0];
   const lost = (count: number): string => describeLoss(unit, count);
   const fewer = (less: number, more: number): string => describeLead(unit, less, more);
@@ -183,19 +184,19 @@ export function describeTuning(verdict: Verdict, totals: Totals, words: VerdictW
     "fixed is enough": tunedMetric
       ? [
           "neutral",
-          `${fixed} meets the objectives too.`,
+          `${fixed} meets the objectives too${soFar}.`,
           `${who}${who.endsWith("s") ? "'" : "'s"} ${tunedMetric}.`,
         ]
-      : ["neutral", `${fixed} is enough here.`, both],
+      : ["neutral", `${fixed} is enough${soFar || " here"}.`, both],
     "fixed is ahead": [
       "warning",
       `${fixed} is ahead so far.`,
       ofBest === 0 ? both : `It ${fewer(ofBest, own)} than ${who.toLowerCase()}.`,
     ],
-    tie: ["neutral", `${fixed} does about as well.`, both],
+    tie: ["neutral", `${fixed} does about as well${soFar}.`, both],
     "agents are ahead": [
       "good",
-      `${who} ${tuner === "off" ? "is" : "are"} ahead.`,
+      `${who} ${tuner === "off" ? "is" : "are"} ahead${soFar}.`,
       `${tuner === "off" ? "It" : "They"} ${fewer(own, ofBest)} than the best fixed ${subject}.`,
     ],
     "no fixed value suits": [

@@ -218,11 +218,12 @@ export {
 } from "./readings/client-figures.ts";
 export {
   type RangeChange,
-  readApprovedRanges,
   readControl,
   readMoves,
   readRangeChange,
   readRangeName,
+  readRangeVersions,
+  readValuesInForce,
 } from "./readings/control.ts";
 export { isDescribedAgentEvent } from "./readings/event-types.ts";
 export { describeAgentEvent, describeMeasurement } from "./readings/events.ts";
@@ -265,6 +266,7 @@ export {
   proposerName,
   readProposableSettings,
   readProposals,
+  readVariablesInForce,
   readVariableValues,
   readVotes,
   type VariableReading,
@@ -274,7 +276,6 @@ export type { Quantity } from "./readings/quantity.ts";
 export { readRankedLevels } from "./readings/ranked-levels.ts";
 export { replayEqualsLive } from "./readings/replay-checker.ts";
 export { objectiveResults, scoreResult } from "./readings/results.ts";
-export { isReturn } from "./readings/returns.ts";
 export {
   type PlatformSample,
   readAccuracy,
@@ -314,6 +315,7 @@ export {
   readSource,
   readTuning,
   type TrialRow,
+  WARNING_TEXTS,
 } from "./readings/trials.ts";
 export {
   readDecisionFact,

@@ -11,11 +11,10 @@ import {
   readObjectives,
   readRecentLevels,
   readSessions,
-  readTeam,
+  readValuesInForce,
   type SessionReading,
   takePlatformSample,
 } from "#mabeam/platform/index.ts";
-import { agreedValues } from "#mabeam/tuning/model/index.ts";
 import { platform } from "../platform/index.ts";
 
 export function runComparisonJob(
@@ -38,14 +37,13 @@ export function runComparisonJob(
   const ended = runVariant({ scenario, resources }, variant, seconds * SECOND_US, { checks: true, onSecond });
   assert(ended.ok, ended.ok ? "" : ended.error);
   const run = ended.value;
-  const team = readTeam(run.world.nodes);
   const all = [...sessions.values()];
   return {
     protocol,
     ...costsOf(all),
     accepted: all.filter(({ isDecided, state }) => isDecided && state !== "rejected").length,
     accuracy: takePlatformSample(run.world.nodes).accuracy?.mean ?? null,
-    values: agreedValues(team, Object.keys(team.variables)),
+    values: readValuesInForce(run.world.nodes),
     levels: readRecentLevels(run.world.nodes, run.world.nowUs),
     missedS,
     violation: run.checks.firstViolation?.checker ?? null,

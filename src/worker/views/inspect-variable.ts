@@ -6,6 +6,7 @@ import { eventsOfNames } from "#analysis/run/event-index.ts";
 import { isYourProposal } from "#analysis/run/proposers.ts";
 import type { Run } from "#analysis/run/run.ts";
 import { pluralize } from "#beam/base/index.ts";
+import { readControl, readRangeName } from "#mabeam/platform/index.ts";
 import {
   type Change,
   changeOf,
@@ -28,17 +29,25 @@ export function inspectVariable(context: WhyContext, target: string): InspectorA
   const variable = variableOf(state, target);
   if (variable === undefined) return undefined;
   const { spec, value, version, token } = variable;
+  const controlled = readControl(run.world.nodes, target)?.value;
+  const range = readRangeName(run.world.nodes, target);
+  const textOf = (one: unknown): string => (range && one === spec.initial ? "no range" : String(one));
   const news = newsAbout(run, ["variable"], target);
   const proposals = state.proposals.filter((proposal) => changeOf(proposal, target) !== undefined).reverse();
   return {
     target,
     kind: "variable",
     title: target,
-    subtitle: `${spec.type} variable, version ${version}`,
+    subtitle: `${range ? `bound of the pre-approved range of ${range.variable}` : `${spec.type} variable`}, version ${version}`,
     gone: null,
     facts: [
-      { name: "Value", value: String(value), target: null },
-      { name: "Initial value", value: String(spec.initial), target: null },
+      ...(controlled == null
+        ? [{ name: "Value", value: textOf(value), target: null }]
+        : [
+            { name: "Value", value: `${controlled}, set by the controller`, target: null },
+            { name: "Agreed value", value: String(value), target: null },
+          ]),
+      { name: "Initial value", value: textOf(spec.initial), target: null },
       { name: "Version", value: String(version), target: null },
       { name: "Fencing token", value: `log entry ${token}`, target: null },
     ],
@@ -46,7 +55,7 @@ export function inspectVariable(context: WhyContext, target: string): InspectorA
       {
         title: "Versions",
         rows: variable.history.toReversed().map((entry) => ({
-          text: `${entry.version}: ${String(entry.value)}`,
+          text: `${entry.version}: ${textOf(entry.value)}`,
           detail: `${entry.rollback === null ? "" : `restores version ${entry.rollback.to}, `}log entry ${entry.index}`,
           target: entry.proposal,
         })),
@@ -75,6 +84,9 @@ export function inspectProposal(context: WhyContext, target: string): InspectorA
   const opened = times === undefined ? "before the retained events" : formatTime(times.openedAtUs);
   const news = newsAbout(run, ["proposal"], target) ?? times?.opened;
   const withoutVote = whyWithoutVote(readVariables(run.world.nodes), proposal);
+  const isMeasured =
+    !proposal.isInForce &&
+    proposal.changes.every(({ variable }) => !readRangeName(run.world.nodes, variable));
   const took =
     times?.decidedAtUs === undefined ? "not decided" : formatDuration(times.decidedAtUs - times.openedAtUs);
   return {
@@ -100,7 +112,7 @@ export function inspectProposal(context: WhyContext, target: string): InspectorA
       ...rollbackFacts(run, proposal, times?.openedAtUs),
     ],
     sections: [
-      votesOf(proposal, metricOf(readVariables(run.world.nodes), proposal)),
+      votesOf(proposal, metricOf(readVariables(run.world.nodes), proposal), isMeasured),
       transitionsOf(proposal),
     ],
     actions: [],
@@ -166,15 +178,19 @@ function scoreText(score: number, metric: VariableMetric | undefined): string {
   return `${metric.name} ${score < 0 ? "worse" : "better"} by ${formatVariableValue(Math.abs(score) * 1e-4)}%`;
 }
 
-function votesOf(proposal: Proposal, metric: VariableMetric | undefined): InspectorSection {
+function votesOf(
+  proposal: Proposal,
+  metric: VariableMetric | undefined,
+  isMeasured: boolean,
+): InspectorSection {
   return {
     title: "Votes counted before the decision, in log order",
     rows: proposal.votes.map((vote) => ({
       text: `${vote.agent}: ${vote.decision}`,
-      detail: `${proposal.stakes ? vote.reason : scoreText(vote.score, metric)}, log entry ${vote.index}`,
+      detail: `${proposal.stakes || !isMeasured ? vote.reason : scoreText(vote.score, metric)}, log entry ${vote.index}`,
       target: null,
     })),
-    empty: proposal.state === "open" ? "None yet: the agents are measuring." : "None.",
+    empty: proposal.state === "open" && isMeasured ? "None yet: the agents are measuring." : "None.",
   };
 }
 

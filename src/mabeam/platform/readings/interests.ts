@@ -24,11 +24,13 @@ import {
   isVeto,
   type Priority,
   type Proposal,
+  type Stance,
   type StanceCause,
   type VariableMetric,
   verdictByStakes,
 } from "../../variables/index.ts";
 import { readClientFigures } from "./client-figures.ts";
+import { type RangeChange, readRangeChange } from "./control.ts";
 import { withRatioTitle } from "./metric-titles.ts";
 import { readTeam } from "./team.ts";
 
@@ -67,7 +69,8 @@ export interface BallotRow {
   readonly decision: Decision;
   /**
    * `gain`, `loss`, `unaffected`, `accumulated` (small losses have added up), `limit` and `reference` (the vetoes), `restored`
-   * (back within its limit), `nearer` (closer to a limit that it is past), `slo` (a missed objective comes first) or `harm`.
+   * (back within its limit), `nearer` (closer to a limit that it is past), `slo` (a missed objective comes first), `harm`,
+   * `range` (a pre-approved range puts no limit at risk) or `in_force` (the controller has kept the value in force).
    */
   readonly cause: StanceCause;
   readonly isVeto: boolean;
@@ -138,6 +141,20 @@ export interface InterestVote {
   readonly sides: readonly InterestSide[];
 }
 
+/** The figures of a veto against a range were not measured. An agent asks for a smaller range only to keep its limit. */
+function explainStanceOnRange(
+  { kind }: RangeChange,
+  stance: Stance,
+  proposer: string,
+  reason: string,
+): string {
+  if (isVeto(stance)) return `by extrapolation from a trial, ${reason}`;
+  if (kind === "approve" || kind === "widen") return reason;
+  return stance.agents.includes(proposer)
+    ? "the present range is expected to take this interest past its limit"
+    : "a smaller range puts no limit at risk";
+}
+
 /**
  * A proposal's ballots, grouped by interest. Undefined for a proposal that is not voted on by interest, and
  * until its trial has ended.
@@ -149,6 +166,7 @@ export function interestVoteOn(nodes: readonly Node[], proposal: Proposal): Inte
   const isCounted = result !== undefined || ["accepted", "rejected"].includes(transitions[1]?.state ?? "");
   const contest = { ...proposal, stakes };
   const counted = countedVotes(contest);
+  const range = proposal.changes[0] && readRangeChange(nodes, proposal.changes[0]);
   const sides = stakes.stances.map((stance): InterestSide => {
     const { interest, agents, current, candidate, limit, decision, cause } = stance;
     const own = findInterest(loop, interest);
@@ -167,9 +185,10 @@ export function interestVoteOn(nodes: readonly Node[], proposal: Proposal): Inte
       (wanted === decision ? ballot.corrected.length : 0);
     const textOf = (level: number | null): string | null =>
       own && level !== null ? levelText(own, level) : null;
+    const reason = own === undefined ? cause : withRatioTitle(nodes, own.goal, stanceText(own, stance));
     return {
       ...{ ballot, title: own?.title ?? interest, agents },
-      reason: own === undefined ? cause : withRatioTitle(nodes, own.goal, stanceText(own, stance)),
+      reason: range ? explainStanceOnRange(range, stance, proposal.proposer, reason) : reason,
       counts: { accept: countOf("accept"), reject: countOf("reject"), abstain: countOf("abstain") },
       levels: { current: textOf(current), candidate: textOf(candidate), limit: textOf(limit) },
     };

@@ -20,6 +20,7 @@ import {
   sourceOfAll,
   specOfSetting,
   TUNING,
+  type Warning,
   whyNotProposable,
 } from "../../tuning/model/index.ts";
 import { memberOf } from "../../tuning/processes/agent/state.ts";
@@ -35,7 +36,7 @@ import {
   type VariableValue,
   whyWithoutVote,
 } from "../../variables/index.ts";
-import { type RangeChange, readRangeChange } from "./control.ts";
+import { type RangeChange, readRangeChange, readValuesInForce } from "./control.ts";
 import { type InterestVote, interestVoteOn } from "./interests.ts";
 import { readAgentStates, readTeam } from "./team.ts";
 
@@ -85,6 +86,15 @@ export function readVariableValues(nodes: readonly Node[]): readonly VariableRea
       ...(sourceOn(nodes, [{ variable: spec.name }]) === "live" && { isLive: true }),
       ...(standing && { standing }),
     };
+  });
+}
+
+/** The variables as pages offer them: with the values in force, and without the bounds of ranges. */
+export function readVariablesInForce(nodes: readonly Node[]): readonly VariableReading[] {
+  const values = readValuesInForce(nodes);
+  return readVariableValues(nodes).flatMap((one) => {
+    const value = values[one.name];
+    return value === undefined ? [] : { ...one, value };
   });
 }
 
@@ -171,8 +181,10 @@ export interface ProposalReading {
   readonly source?: Source;
   /** Present if it is about a pre-approved range. It then has no trial and no probation. */
   readonly range?: RangeChange;
-  /** Present if the controller had its value in force already. It then has neither too. */
+  /** Present if the controller had its value in force already. It then has no trial and no probation. */
   readonly isInForce?: true;
+  /** Present if the guard has undone the change. */
+  readonly undoneBy?: Warning;
   readonly isOnProbation: boolean;
   /** Absent for a change that is not watched. */
   readonly probation?: Probation;
@@ -202,7 +214,7 @@ export function readProposals(
 ): readonly ProposalReading[] {
   const team = readTeam(nodes);
   const states = readAgentStates(nodes, team);
-  const trials = (team as Partial<LoopView>)[TUNING]?.trials ?? [];
+  const { trials = [], rollbacks = [] } = (team as Partial<LoopView>)[TUNING] ?? {};
   const newest = team.proposals
     .filter(({ id }) => id === (wantedId ?? id))
     .toReversed()
@@ -215,6 +227,7 @@ export function readProposals(
     const metric = trial?.metric ?? metricOf(team, proposal);
     const [times, byInterest] = [readTimes(nodes, number), interestVoteOn(nodes, proposal)];
     const range = changes[0] && readRangeChange(nodes, changes[0]);
+    const undoneBy = rollbacks.find((one) => one.proposal === number)?.cause;
     const count = (decision: Decision): number => votes.filter((vote) => vote.decision === decision).length;
     return {
       id,
@@ -226,6 +239,7 @@ export function readProposals(
       ...(source && { source }),
       ...(range && { range }),
       ...(proposal.isInForce && { isInForce: true }),
+      ...(typeof undoneBy === "string" && { undoneBy }),
       isOnProbation: isOnProbation(proposal),
       ...(proposal.probation && { probation: proposal.probation }),
       protocol: (proposal.protocol ?? "majority") as ProtocolName,

@@ -41,7 +41,7 @@ export interface PlatformSummary {
   readonly rollbacks: readonly RollbackRow[];
   /** The pre-approved ranges, within which the controller may move a variable from `start` as far as `bound`. Absent without any. */
   readonly ranges?: readonly { readonly variable: string; readonly start: number; readonly bound: number }[];
-  /** The controller's moves, oldest first. `cause` is `backlog`, `late`, `load_rose`, `load_fell` or `hand_over`. Absent without any. */
+  /** The controller's moves, oldest first. `cause` is `backlog`, `late`, `load_fell` or `hand_over`. Absent without any. */
   readonly moves?: readonly {
     readonly variable: string;
     readonly from: number;

@@ -1,7 +1,8 @@
 /** The nodes and variables at one moment, as the Telemetry page draws them. */
 
 import { readQuorumStatus } from "#foundation/consensus/index.ts";
-import { type VariableValue, variablesOf } from "../../variables/index.ts";
+import type { VariableValue } from "../../variables/index.ts";
+import { readValuesInForce } from "./control.ts";
 import { type NodeState, nodeStatesOf, type Observed } from "./status.ts";
 import { readTeam } from "./team.ts";
 
@@ -10,6 +11,7 @@ export interface TelemetrySample {
   readonly nodes: readonly NodeState[];
   /** Null unless it reaches a quorum. */
   readonly leader: number | null;
+  /** Those in force. */
   readonly values: Readonly<Record<string, VariableValue>>;
   /** Of the newest proposal that was put to a vote. */
   readonly ballots: Readonly<Record<"for" | "against" | "voters", number>>;
@@ -24,8 +26,6 @@ export function takeTelemetrySample(world: Observed): TelemetrySample {
     nodes: nodeStatesOf(world, quorum),
     leader: quorum?.leader ?? null,
     ballots: { for: countOf("accept"), against: countOf("reject"), voters: electorate.length },
-    values: Object.fromEntries(
-      variablesOf(readTeam(world.nodes)).map(({ spec, value }) => [spec.name, value]),
-    ),
+    values: readValuesInForce(world.nodes),
   };
 }

@@ -4,7 +4,6 @@ import type { Node } from "#beam/kernel/index.ts";
 import { metricText } from "../../tuning/interests/index.ts";
 import { mergeAll, sampleOf } from "../../tuning/measure/index.ts";
 import {
-  agreedValues,
   type Cause,
   criteriaOf,
   goalText,
@@ -18,12 +17,12 @@ import {
   type Window,
 } from "../../tuning/model/index.ts";
 import { DROPPED_LOG, type DroppedFact, readFacts, WINDOW_LOG } from "../../tuning/processes/evidence-log.ts";
+import { readValuesInForce } from "./control.ts";
 import { figureIn, figureOf } from "./evidence.ts";
 import { objectiveOf } from "./interests.ts";
 import { withRatioTitle } from "./metric-titles.ts";
 import { loopOn } from "./proposals.ts";
 import { type Quantity, quantityOf } from "./quantity.ts";
-import { readTeam } from "./team.ts";
 import { readTuning } from "./trials.ts";
 
 /** Each interest's measured level, in the unit of its quantity. An interest that was not measured is absent. */
@@ -150,12 +149,11 @@ export function readTradeOff(
   };
 }
 
-/** What the nodes with the agreed values have measured in the last three seconds. */
+/** What the nodes with the values in force have measured in the last three seconds. */
 export function readRecentLevels(nodes: readonly Node[], nowUs: number): Levels {
-  const team = readTeam(nodes);
+  const inForce = readValuesInForce(nodes);
   const windows = readFacts<Window>(nodes, WINDOW_LOG).filter(
-    ([atUs, { point }]) =>
-      nowUs - atUs < RECENT_US && includesValues(point, agreedValues(team, Object.keys(point))),
+    ([atUs, { point }]) => nowUs - atUs < RECENT_US && includesValues({ ...point, ...inForce }, point),
   );
   const levels = (loopOn(nodes)?.interests ?? []).flatMap(({ id, goal }) => {
     const figure = figureIn(

@@ -168,7 +168,8 @@ export function readTrials(nodes: readonly Node[]): readonly TrialRow[] {
   }));
 }
 
-const WARNINGS: Readonly<Record<Warning, string>> = {
+/** Why the guard has undone a change, as a clause. */
+export const WARNING_TEXTS: Readonly<Record<Warning, string>> = {
   backlog: "a backlog was growing",
   slo: "a service-level objective was missed",
   level: "the tuned metric had got worse",
@@ -182,7 +183,7 @@ export function readRollbacks(nodes: readonly Node[]): readonly RollbackRow[] {
     const trial = trials.find((one) => one.number === cause);
     const failed =
       trial === undefined ? "has failed its probation" : resultText(loopOn(nodes) as Loop, trial);
-    const reason = `${changeText({ changes })} ${typeof cause === "number" ? failed : `was undone, because ${WARNINGS[cause]}`}`;
+    const reason = `${changeText({ changes })} ${typeof cause === "number" ? failed : `was undone, because ${WARNING_TEXTS[cause]}`}`;
     return { proposal, values: valuesOf(changes), restored: valuesOf(changes, "baseValue"), atUs, reason };
   });
 }

@@ -119,7 +119,7 @@ export const declareTelemetry: DeclareTelemetry = (run) => {
 
 interface Second extends RequestFigures {
   readonly atS: number;
-  /** The agreed one. */
+  /** The one in force. */
   readonly batchSize: number;
   readonly gateways: number;
   readonly cutOff: number;
@@ -140,7 +140,7 @@ function secondOf({ atUs, telemetry }: Sample): Second {
 
 const batchMs = ({ batchSize }: Second): number => Math.round(batchCostUs(batchSize) / 1_000);
 
-/** Requests a second, in full batches of the agreed size. It is quoted only where no capacity was measured. */
+/** Requests a second, in full batches of the size in force. It is quoted only where no capacity was measured. */
 const nominalRate = (second: Second): number =>
   Math.round((1_000 * second.gateways * second.batchSize) / batchMs(second));
 

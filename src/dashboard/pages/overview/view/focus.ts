@@ -18,9 +18,8 @@ import {
   readLiveStudy,
   readOwnService,
   readSource,
-  readTeam,
+  readValuesInForce,
 } from "#mabeam/platform/index.ts";
-import { variableOf } from "#mabeam/variables/index.ts";
 
 export interface Focus {
   /** Undefined until the variables are declared. */
@@ -49,7 +48,7 @@ export function readFocus(run: Run, chosen: string): Focus {
   const focusOn = (variable: string): Focus => ({ variable, isTraffic: isForClients(variable), actionUs });
 
   const named = [chosen, spec?.target === "variable" ? action?.target : ""].find(
-    (name) => name && variableOf(readTeam(nodes), name),
+    (name) => name && Object.hasOwn(readValuesInForce(nodes), name),
   );
   if (named !== undefined) return focusOn(named);
   const [ofTeam] = own.filter((name) => listTeamVariables(run.world.scenario).includes(name));

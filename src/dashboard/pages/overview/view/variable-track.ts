@@ -7,6 +7,7 @@ import { type ObservedTrial, readObservedTrials } from "#analysis/trials/observe
 import {
   type GoalLevel,
   isAboutOwnSystem,
+  readControl,
   readCurrentGoals,
   readFeatureVariable,
   readTeam,
@@ -42,9 +43,10 @@ export function readVariableTrack(run: Run, { variable: name, actionUs }: Focus)
   const { spec, history = [] } = variableOf(readTeam(nodes), name) ?? {};
   const current = history.at(-1);
   if (spec === undefined || current === undefined) return null;
-  const trials = comparableTrials(run, name, current.value, actionUs ?? 0);
+  const inForce = readControl(nodes, name)?.value ?? current.value;
+  const trials = comparableTrials(run, name, inForce, actionUs ?? 0);
   const winner = trials.findLast(({ changes }) =>
-    changes.some(({ variable, value }) => variable === name && value === current.value),
+    changes.some(({ variable, value }) => variable === name && value === inForce),
   );
   const tried = trials
     .flatMap((trial) =>
@@ -53,9 +55,7 @@ export function readVariableTrack(run: Run, { variable: name, actionUs }: Focus)
       ),
     )
     .toReversed()
-    .filter(
-      ({ value }, at, all) => value !== current.value && all.findIndex((one) => one.value === value) === at,
-    );
+    .filter(({ value }, at, all) => value !== inForce && all.findIndex((one) => one.value === value) === at);
   const names = new Set([
     ...readSearchedVariables(run)[isAboutOwnSystem(nodes) ? "subject" : "searched"],
     name,
@@ -64,8 +64,8 @@ export function readVariableTrack(run: Run, { variable: name, actionUs }: Focus)
     words: variableWords(scenario, name),
     spec,
     range: readFeatureVariable(nodes, name)?.range,
-    value: current.value,
-    previous: history.findLast(({ value }) => value !== current.value)?.value ?? null,
+    value: inForce,
+    previous: history.findLast(({ value }) => value !== inForce)?.value ?? null,
     tried: tried.slice(0, TRIED_MAX),
     goals: readCurrentGoals(nodes).filter(
       ({ variables, breaches }) => variables.includes(name) || breaches.length > 0,

@@ -16,7 +16,7 @@ import {
   readClientFigures,
   readDriftedDigits,
   readStatus,
-  readVariableValues,
+  readVariablesInForce,
 } from "#mabeam/platform/index.ts";
 import type { Action } from "#worker/protocol.ts";
 
@@ -128,7 +128,7 @@ export function aimAtLeader(
 
 /** Forces the first numeric live variable to the end of its range that is further from its value. */
 function forcedExtreme({ nodes, scenario }: World): readonly Offer[] {
-  const variable = readVariableValues(nodes).find(
+  const variable = readVariablesInForce(nodes).find(
     ({ isLive, spec }) => isLive && "min" in spec && spec.metric,
   );
   if (variable === undefined || !("min" in variable.spec)) return [];

@@ -11,10 +11,11 @@ import {
   forecastProposal,
   isAboutOwnSystem,
   ownTeamOf,
+  readControl,
   readProposableSettings,
   readSource,
   readTeam,
-  readVariableValues,
+  readVariablesInForce,
   type VariableReading,
 } from "#mabeam/platform/index.ts";
 import { variableOf } from "#mabeam/variables/index.ts";
@@ -45,8 +46,8 @@ export function createSearchReading(): (run: Run, params: ViewParams) => SearchR
     const { nodes } = run.world;
     // A user's own agents vote on a plain variable by their code, so it has no trials.
     const variables = ownTeamOf(nodes[0])
-      ? readVariableValues(nodes).filter(({ name }) => readSource(nodes, name) !== undefined)
-      : [...readVariableValues(nodes), ...readProposableSettings(nodes)];
+      ? readVariablesInForce(nodes).filter(({ name }) => readSource(nodes, name) !== undefined)
+      : [...readVariablesInForce(nodes), ...readProposableSettings(nodes)];
     const inPlay = inPlayAmong(run, variables);
     if (inPlay === null) return null;
     const chosen = variables.find(({ name }) => name === textParam(params, "variable"))?.name;
@@ -88,14 +89,19 @@ function inPlayAmong(run: Run, variables: readonly { readonly name: string }[]):
   return variables[0] ? readInPlay(run, variables[0].name) : null;
 }
 
-/** A past decision gives way to what agents have tried alone since, and to a value that was set in another way. */
+/** A past decision gives way to what agents have tried alone since, and to a value that was set in another way, as by the controller. */
 function searchOn(run: Run, inPlay: InPlay): { readonly focus: InPlay; readonly search: SearchData | null } {
   const search = readSearch(run, inPlay);
-  if (search?.candidate == null || inPlay.isRecent) return { focus: inPlay, search };
+  // The outcome of the user's own request stays in view.
+  const isControlled =
+    inPlay.proposal?.proposer !== "person" && readControl(run.world.nodes, inPlay.variable) !== undefined;
+  if (search?.candidate == null || (inPlay.isRecent && !isControlled)) return { focus: inPlay, search };
   const focus = { ...inPlay, trial: undefined, proposal: undefined };
   const present = readSearch(run, focus);
   const isSuperseded = !search.base.isCurrent && present?.base.place[0] !== search.candidate.place[0];
-  return isSuperseded || present?.evidence.length ? { focus, search: present } : { focus: inPlay, search };
+  return isControlled || isSuperseded || present?.evidence.length
+    ? { focus, search: present }
+    : { focus: inPlay, search };
 }
 
 /** A user's `measure` may throw for a value that no agent has tried. A vote on that value would report it. */

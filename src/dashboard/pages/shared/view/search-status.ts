@@ -14,10 +14,13 @@ import {
   type ProposalReading,
   readEvidence,
   readFinding,
+  readLiveStudy,
   readProposals,
   readTeam,
+  readTuning,
+  WARNING_TEXTS,
 } from "#mabeam/platform/index.ts";
-import { holdsLease, type Trial } from "#mabeam/tuning/model/index.ts";
+import { holdsLease, isRunning, studyOf, type Trial } from "#mabeam/tuning/model/index.ts";
 import { awaitsProbation, variableOf } from "#mabeam/variables/index.ts";
 import { capitalised, rounded, STATE_WORDS } from "./messages.ts";
 
@@ -26,6 +29,8 @@ export interface SearchStatus {
   readonly isTrouble: boolean;
   /** It says why a request is refused or has to wait. */
   readonly isObstacle?: true;
+  /** Why the agents start no trial now, as a sentence. */
+  readonly pause?: string;
 }
 
 const REFUSAL_SHOWN_US = 10_000_000;
@@ -37,17 +42,44 @@ export function readSearchStatus(
   const { nodes } = run.world;
   const obstacle = obstacleOf(run, focus.variable);
   if (obstacle !== undefined) return { text: obstacle, isTrouble: true, isObstacle: true };
+  const pause = describePause(run, focus.variable);
   const [proposal] = focus.proposal ? readProposals(nodes, 1, focus.proposal.id) : [];
   if (proposal !== undefined)
     return {
       text: decisionText(run, withAuthor(run, proposal), focus.trial),
-      isTrouble: proposal.probation === "failed",
+      isTrouble: proposal.probation === "failed" || proposal.undoneBy !== undefined,
+      ...(pause && { pause }),
     };
+  if (pause !== undefined) return { text: pause, isTrouble: false, pause };
   const resting =
     (run.world.parameters as PlatformParameters).tuning === "off"
       ? "Tuning is off: the agents only judge the values that you propose."
       : "The agents propose a value when a trial shows that it is better.";
   return { text: focus.trial === undefined ? resting : searchText(run, focus.trial), isTrouble: false };
+}
+
+/** The rules are `isSearchPaused` and `isGainOnHold` in mabeam/tuning/live. */
+function describePause({ world: { nodes, parameters, nowUs } }: Run, name: string): string | undefined {
+  const [study, tuning] = [readLiveStudy(nodes, name), readTuning(nodes)];
+  if (study === undefined || (parameters as PlatformParameters).tuning === "off") return undefined;
+  if (tuning.trials.some((one) => one.study === study.id && isRunning(one))) return undefined;
+  const { control, memory } = studyOf(tuning, study.id);
+  if (control?.value != null)
+    return `No trials run while the controller holds its value of ${control.value}.`;
+  if (memory === undefined) return undefined;
+  const coordinator = nodes[tuning.coordinator ?? 0];
+  const clockUs = (coordinator?.localUs(0) ?? nowUs) + (coordinator?.clock?.offsetUs ?? 0);
+  const isUndone = clockUs < memory.holdUntilUs;
+  if (clockUs < memory.waitUntilUs)
+    return isUndone
+      ? "No trials run while the service recovers from the change that the guard undid."
+      : "No trials run yet, because a sudden outage often passes by itself.";
+  // A repair does not wait for the remaining two reasons.
+  if (memory.misses.slos.length > 0 || memory.breached.length > 0) return undefined;
+  if (isUndone) return "The search for gains pauses, because the guard has undone a change.";
+  return memory.balance < 0
+    ? "The search for gains pauses, because it has cost more requests than tuning has saved."
+    : undefined;
 }
 
 function obstacleOf(run: Run, name: string): string | undefined {
@@ -119,6 +151,8 @@ function decisionText(run: Run, proposal: ProposalReading, trial: Trial | undefi
   const { state, by, withoutVote, needed, protocol, byInterest } = proposal;
   const [who, values] = [by === "user" ? "You" : by.replace(/^the/, capitalised), valuesText(proposal)];
   const tally = groundsText(proposal);
+  if (proposal.isInForce)
+    return `${who} proposed to keep the controller's ${values}. ${state === "open" ? "Vote" : STATE_WORDS[state]}: ${tally}.`;
   if (state === "open") {
     if (trial?.verdict !== null)
       return `${who} proposed ${values}. Vote: ${tally}${protocol === "majority" && !decidingRule(byInterest, state) ? `, with ${pluralize(needed, "vote")} needed` : ""}.`;
@@ -136,6 +170,8 @@ function decisionText(run: Run, proposal: ProposalReading, trial: Trial | undefi
     withoutVote === null
       ? `${who} proposed ${values}. ${outcome}: ${tally}.`
       : `${who} set ${values} without a vote.`;
+  if (proposal.undoneBy)
+    return `${decided} The guard later undid it, because ${WARNING_TEXTS[proposal.undoneBy]}.`;
   // The interests' reasons matter more than a probation that goes well.
   const isQuiet =
     state === "rejected" || (/active|settled/.test(state) && trial?.purpose !== "holdback" && !trial?.isIdle);

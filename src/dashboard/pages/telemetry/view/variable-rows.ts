@@ -1,13 +1,14 @@
 /** A variable as a row with its trials, and the decisions on it. */
 
 import { formatVariableValue } from "#analysis/figures/numbers.ts";
-import { readTimedProposals } from "#analysis/incident/decisions.ts";
 import { variableTitle, variableWords } from "#analysis/narration/variable-wording.ts";
 import type { Run } from "#analysis/run/run.ts";
 import { SECOND_US } from "#beam/base/index.ts";
 import {
   isAboutOwnSystem,
   listTeamVariables,
+  readMoves,
+  readRangeName,
   readSource,
   readTeam,
   type TelemetrySample,
@@ -31,7 +32,10 @@ export function variableRows(
   { world }: Run,
   titles: Readonly<Record<string, string>>,
 ): readonly VariableRowSpec[] {
-  return variablesOf(readTeam(world.nodes)).map((variable) => {
+  const ordinary = variablesOf(readTeam(world.nodes)).filter(
+    ({ spec }) => !readRangeName(world.nodes, spec.name),
+  );
+  return ordinary.map((variable) => {
     const { name } = variable.spec;
     const words = variableWords(world.scenario, name);
     const title = Object.hasOwn(titles, name)
@@ -70,7 +74,11 @@ export function renderVariable(
     const value = (telemetry as TelemetrySample).values[spec.name];
     return value === undefined ? null : placeOf(value);
   });
-  const changes = changesOf(run, variable)
+  const moves = readMoves(run.world.nodes).flatMap(({ variable: name, atUs, value }) =>
+    name === spec.name ? { atS: atUs / SECOND_US, value } : [],
+  );
+  const changes = [...changesOf(run, variable), ...moves]
+    .toSorted((a, b) => a.atS - b.atS)
     .filter(({ atS }) => atS >= fromS && atS <= toS)
     .map(({ atS, value }) => ({ atS, value: placeOf(value) }));
   const trials = readTrialSpans(run, variable.spec.name)
@@ -98,7 +106,7 @@ export function decisionsOf(
   const voted = new Set(
     readTeam(run.world.nodes).proposals.flatMap(({ id, electorate }) => (electorate.length === 0 ? [] : id)),
   );
-  const returns = readTimedProposals(run).flatMap(({ isReturn, proposal }) => (isReturn ? proposal.id : []));
+  const adopted = readTeam(run.world.nodes).proposals.flatMap(({ id, isInForce }) => (isInForce ? id : []));
   const sources = all.filter(({ id }) => shownIds.includes(id)).map(sourceOf);
   const isRelated = (one: VariableRowSpec): boolean =>
     needsVote(one.variable.spec) &&
@@ -112,12 +120,14 @@ export function decisionsOf(
           ...{
             atS,
             kind: "decision",
-            label: `${rollback ? "rolled back to" : returns.includes(proposal ?? "") ? `${name} back to` : name} ${valueText(value)}`,
+            label: `${rollback ? "rolled back to" : name} ${valueText(value)}`,
           },
           isUnvoted: !rollback && !voted.has(proposal ?? ""),
           text:
             !rollback && voted.has(proposal ?? "")
-              ? `The agents' ${returns.includes(proposal ?? "") ? "return to" : "choice of"} ${name} ${valueText(value)} took effect.`
+              ? adopted.includes(proposal ?? "")
+                ? `The agents kept the controller's ${name} ${valueText(value)}.`
+                : `The agents' choice of ${name} ${valueText(value)} took effect.`
               : `The ${name} ${rollback ? "was rolled back" : "changed"} to ${valueText(value)}.`,
         }),
       );

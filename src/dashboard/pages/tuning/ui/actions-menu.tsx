@@ -116,7 +116,7 @@ function listChanges(
     {
       title: "Roll back",
       description: "Brings back the value before the last change",
-      isDisabled: path.length < 2,
+      isDisabled: path.every(({ cause }) => cause === "start" || cause === "controller"),
       run: () => act({ kind: "rollback", target }),
     },
     isFrozen

@@ -14,7 +14,7 @@ import { type Headline, writeHeadline } from "./verdict.ts";
 type Params = PageProps<"tuning">["params"];
 
 /** A young run does not stretch its first seconds over the whole plot. */
-const SPAN_MIN_S = 20;
+const SPAN_MIN_S = 8;
 
 /** The answer to the page's own request for a suggestion. Undefined without one, and null if there is no value to suggest. */
 export function findSuggestion(
@@ -48,14 +48,14 @@ export function buildScene(
   const handle = fixed ?? findRest(data.variable);
   // Each of these is a stop of the axis, so that the visitor's line can rest on it.
   const marked = [handle, ...[...data.path, ...(band?.rows ?? [])].map(({ value }) => value)];
-  const axis = variableAxis(
-    data.variable.spec,
-    marked.toSorted(),
-    data.trials.map(({ value }) => value),
-  );
+  const axis = variableAxis(data.variable.spec, marked.toSorted(), [
+    ...data.trials.map(({ value }) => value),
+    ...data.approved.map(({ bound }) => bound),
+  ]);
   const endS = Math.max(data.spanS[1], isDay ? DAY.seconds : SPAN_MIN_S);
+  const day = (band?.untilS ?? 0) < DAY.seconds ? "day so far" : "day";
   return {
     scene: { data, band, standings, axis, fixed, handle, endS },
-    headline: writeHeadline(data, standings, band, isDay ? "day" : "run"),
+    headline: writeHeadline(data, standings, band, isDay ? day : "run"),
   };
 }

@@ -208,3 +208,20 @@ test("there is no verdict before the first request, and none is awaited from run
     "The batch size is still 16.",
   ]);
 });
+
+test.each(["tie", "fixed is enough", "fixed is ahead", "agents are ahead", "no fixed value suits"])(
+  "before the day is over, “%s” holds only so far",
+  (verdict) => {
+    const [said] = describeVerdict(verdict, standingsOf(100, 90, 900), DATA, "day so far").sentences;
+    expect(said).toMatch(/ so far\.$/);
+  },
+);
+
+test("the headline counts no values beside a decision that counts its own, and an adopted value is no change", () => {
+  const path = [{ value: 2 }, { value: 16, triedCount: 4 }, { value: 16, cause: "adopted" }];
+  const trials = [3, 4, 8, 16, 32].map((value) => ({ value }));
+  expect(describePath({ ...DATA, path, trials }).sentences).toEqual([
+    "The batch size went from 2 to 16.",
+    "",
+  ]);
+});

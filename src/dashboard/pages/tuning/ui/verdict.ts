@@ -10,6 +10,7 @@ import {
   type Tuner,
   type Verdict,
   type VerdictText,
+  type VerdictWords,
 } from "#analysis/variants/verdict.ts";
 import { pluralize } from "#beam/base/index.ts";
 import { sumBy } from "#beam/numeric/index.ts";
@@ -32,16 +33,20 @@ export function describePath({ path, trials, variable, tuner }: TuningData): Hea
   const [name, value] = [labelVariable(variable), formatValue(variable, variable.value)];
   const subject = variable.title === undefined ? name : variable.isLabel ? `“${name}”` : `The ${name}`;
   const initial = formatValue(variable, path[0]?.value ?? variable.value);
-  const changes = pluralize(path.length - 1, "change");
-  const tried = new Set(trials.map((one) => one.value)).size;
+  const count = path.filter((step, at) => at > 0 && step.value !== path[at - 1]?.value).length;
+  const changes = pluralize(count, "change");
+  // The plot counts the values that were tried for one decision, and a total would seem to contradict that.
+  const tried = path.some(({ triedCount }) => triedCount > 1)
+    ? 0
+    : new Set(trials.map((one) => one.value)).size;
   return {
     tone: "neutral",
     sentences: [
-      path.length < 2
+      count === 0
         ? `${subject} is still ${value}.`
         : initial === value
           ? `${subject} is back at ${value} after ${changes}.`
-          : `${subject} went from ${initial} to ${value}${path.length > 2 ? ` in ${changes}` : ""}.`,
+          : `${subject} went from ${initial} to ${value}${count > 1 ? ` in ${changes}` : ""}.`,
       tuner === "off"
         ? "Tuning is off."
         : tried === 0
@@ -76,7 +81,7 @@ export function describeVerdict(
   verdict: Verdict,
   standings: Standings,
   data: TuningData,
-  period: "day" | "run",
+  period: VerdictWords["period"],
 ): Headline {
   const { agents, best, untuned, rule } = standings;
   const { variable, isFrozen, intervention } = data;
@@ -94,7 +99,7 @@ export function writeHeadline(
   data: TuningData,
   standings: Standings | null,
   band: Band | null,
-  period: "day" | "run",
+  period: VerdictWords["period"],
 ): Headline {
   if (standings === null || band === null || standings.sent + standings.agents.lost === 0)
     return describePath(data);

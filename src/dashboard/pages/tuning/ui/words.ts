@@ -17,17 +17,19 @@ export function formatValue({ unit }: VariableWords, value: VariableValue): stri
 }
 
 /** What led to a step, as a label beside it. */
-export function describeStep(words: VariableWords, { cause, value, triedCount }: Step): string {
+export function describeStep(words: VariableWords, { cause, value, triedCount, moves }: Step): string {
   const text = placeText([value]);
-  if (triedCount > 1 && (cause === "agents" || cause === "return"))
-    return `tried ${triedCount} ${nameValue(words)}s, chose ${text}`;
+  if (triedCount > 1 && cause === "agents") return `tried ${triedCount} ${nameValue(words)}s, chose ${text}`;
   return {
     start: `began at ${text}`,
     agents: `chose ${text}`,
-    return: `went back to ${text}`,
+    controller: `controller: ${placeText([moves[0]?.from ?? value])} to ${text}`,
+    adopted: `agreed on ${text}`,
+    pinned: `fixed at ${text}`,
     user: `you proposed ${text}`,
     script: `the script proposed ${text}`,
     forced: `forced to ${text}`,
     rollback: `rolled back to ${text}`,
+    undo: `guard went back to ${text}`,
   }[cause];
 }

@@ -4,7 +4,7 @@ import type { SearchData } from "#analysis/trials/search-data.ts";
 import type { Intervention, Tuner } from "#analysis/variants/verdict.ts";
 import type { InputRecord } from "#beam/world/input.ts";
 import type { GoalLevel } from "#mabeam/platform/index.ts";
-import type { VariableRange } from "#mabeam/tuning/model/index.ts";
+import type { MoveRecord, Range, VariableRange } from "#mabeam/tuning/model/index.ts";
 import type { VariableValue } from "#mabeam/variables/index.ts";
 import type { TuningAdditions } from "#worker/assigns/tuning.ts";
 import type { Offer } from "../../shared/view/offers.ts";
@@ -13,15 +13,44 @@ import type { SearchStatus } from "../../shared/view/search-status.ts";
 
 export type Variable = SearchReading["variables"][number];
 
-/** One version of the variable, from the moment at which it came into force. */
+export interface ControllerMove extends Pick<MoveRecord, "from" | "value"> {
+  readonly atS: number;
+  /** `released`: the agreed value came into force again, because the range or an operator's setting had changed. */
+  readonly cause: MoveRecord["cause"] | "released";
+}
+
+/** A version of the variable, or a series of the controller's moves in one direction. */
 export interface Step {
-  readonly version: number;
+  /** The number of the version, or `move-` and the millisecond of the first move. */
+  readonly id: string;
+  /** When `value` came into force. */
   readonly atS: number;
   readonly value: VariableValue;
-  /** `return` is the agents' choice of a value that the variable had before. */
-  readonly cause: "start" | "agents" | "return" | "user" | "script" | "forced" | "rollback";
+  /** `adopted` and `pinned` make the controller's value the agreed one, with a vote and without. `undo` is the guard's rollback. */
+  readonly cause:
+    | "start"
+    | "agents"
+    | "controller"
+    | "adopted"
+    | "pinned"
+    | "user"
+    | "script"
+    | "forced"
+    | "rollback"
+    | "undo";
   /** How many values the agents tried since the step before, under the conditions of this one. */
   readonly triedCount: number;
+  /** For the controller, it is the proposal of the range. */
+  readonly proposal: string | null;
+  /** Empty for a version. */
+  readonly moves: readonly ControllerMove[];
+}
+
+/** A pre-approved range, from `start` to `bound`. `toS` is null while it holds. */
+export interface RangeSpan extends Omit<Range, "variable"> {
+  readonly start: number;
+  readonly fromS: number;
+  readonly toS: number | null;
   readonly proposal: string | null;
 }
 
@@ -56,13 +85,16 @@ export interface RunSecond {
 
 /** What the decision in view rests on. Without a decision, it is the search so far. */
 export interface DecisionEvidence {
-  /** The version that it made; null if it has made none. */
-  readonly version: number | null;
+  /** The id of its step; null if it has made none. */
+  readonly step: string | null;
   readonly proposal: string | null;
-  readonly search: SearchData;
+  /** Null for a step that had no trial. */
+  readonly search: SearchData | null;
   readonly status: SearchStatus;
-  /** Why the agents chose the value. Null for any other change, and if no trial of it is on record. */
+  /** Why the agents, the controller or the guard chose the value. Null for any other change, and if no trial of it is on record. */
   readonly reason: string | null;
+  /** Why no trial runs now. Null beside a decision that the user has selected, which is about the past. */
+  readonly pause: string | null;
   /** It is about a request that the user has just made. */
   readonly isUsersRequest: boolean;
 }
@@ -84,6 +116,7 @@ export interface TuningData {
   readonly tuner: Tuner;
   /** Oldest first. The first is the initial value. */
   readonly path: readonly Step[];
+  readonly approved: readonly RangeSpan[];
   readonly trials: readonly TrialMark[];
   readonly liveTrials: LiveTrials;
   readonly conditions: readonly Condition[];

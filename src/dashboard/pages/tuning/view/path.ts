@@ -1,14 +1,31 @@
-/** Reads a variable's path through a run: its versions with their causes, and the values that were tried beside them. */
+/** Reads a variable's path through a run: its versions, the controller's moves and ranges, and the values that were tried. */
 
 import { isYourProposal } from "#analysis/run/proposers.ts";
 import type { Run } from "#analysis/run/run.ts";
 import { readSoloTrials } from "#analysis/trials/comparisons.ts";
 import { readObservedTrials } from "#analysis/trials/observed-trials.ts";
 import { SECOND_US } from "#beam/base/index.ts";
-import { isReturn, readTeam, readTuning } from "#mabeam/platform/index.ts";
+import {
+  readMoves,
+  readRangeVersions,
+  readTeam,
+  readTuning,
+  type TelemetrySample,
+} from "#mabeam/platform/index.ts";
 import { isProbation, TRIALS_KEPT, type Trial } from "#mabeam/tuning/model/index.ts";
 import { findProposal, type Variable, variableOf } from "#mabeam/variables/index.ts";
-import type { LiveTrials, Variable as ShownVariable, Step, TrialMark } from "./assigns.ts";
+import type {
+  ControllerMove,
+  LiveTrials,
+  RangeSpan,
+  Variable as ShownVariable,
+  Step,
+  TrialMark,
+  TuningData,
+} from "./assigns.ts";
+
+/** Moves that are further apart are separate steps. */
+const SERIES_GAP_S = 5;
 
 interface TimedTrial extends TrialMark, Pick<Trial, "epoch" | "proposal"> {}
 
@@ -42,48 +59,139 @@ export function readLiveTrials(run: Run): LiveTrials {
 }
 
 function findCause(run: Run, { proposal: id, rollback }: Variable["history"][number]): Step["cause"] {
-  const { nodes } = run.world;
-  if (rollback !== null) return "rollback";
+  if (rollback !== null) return rollback.reason === "warning" ? "undo" : "rollback";
   if (id === null) return "start";
-  const proposal = findProposal(readTeam(nodes), id);
+  const proposal = findProposal(readTeam(run.world.nodes), id);
   if (proposal?.isForced) return "forced";
+  if (proposal?.isInForce) return "adopted";
   if (proposal?.proposer === "person") return isYourProposal(run, id) ? "user" : "script";
-  return isReturn(nodes, id) ? "return" : "agents";
+  return "agents";
+}
+
+function findActivationS({ scoreboard }: Run, name: string, version: number): number | undefined {
+  const activation = scoreboard.activations.find((one) => one.variable === name && one.version === version);
+  return activation && activation.atUs / SECOND_US;
+}
+
+function startAt(value: Step["value"], version = 1): Step {
+  return { id: `${version}`, atS: 0, value, cause: "start", triedCount: 0, proposal: null, moves: [] };
+}
+
+function readVersions(run: Run, { spec, history }: Variable, trials: readonly TimedTrial[]): readonly Step[] {
+  const oldest = run.scoreboard.activations.find((one) => one.variable === spec.name)?.version ?? 0;
+  const steps: Step[] = [];
+  for (const record of history) {
+    const { version, value, proposal } = record;
+    const atS = findActivationS(run, spec.name, version);
+    // A version without a time is older than the scoreboard's memory, or so new that its event is still to come.
+    if (atS === undefined && steps.length > 0 && version > oldest) continue;
+    if (atS === undefined || version === 1) {
+      steps[0] = startAt(value, version);
+      continue;
+    }
+    const sinceS = steps.at(-1)?.atS ?? 0;
+    const epoch = trials.findLast((one) => one.proposal === proposal)?.epoch;
+    const rivals = trials.filter((one) => one.epoch === epoch && one.atS >= sinceS && one.atS <= atS);
+    const triedCount = new Set(rivals.map((one) => one.value)).size;
+    steps.push({
+      id: `${version}`,
+      atS,
+      value,
+      proposal,
+      triedCount,
+      cause: findCause(run, record),
+      moves: [],
+    });
+  }
+  return steps;
+}
+
+function readRanges(run: Run, name: string, versions: readonly Step[]): readonly RangeSpan[] {
+  const timed = readRangeVersions(run.world.nodes, name).flatMap((one) => {
+    const fromS = findActivationS(run, one.boundName, one.version);
+    return fromS === undefined ? [] : { ...one, fromS };
+  });
+  return timed.flatMap(({ range, fromS, proposal }, at) => {
+    if (range?.variable !== name) return [];
+    const { sign, bound } = range;
+    const toS = timed[at + 1]?.fromS ?? null;
+    const known = versions.filter(({ atS }) => atS <= (toS ?? Infinity));
+    const start = sign * Math.min(...known.map(({ value }) => sign * Number(value)));
+    return { sign, bound, start, fromS, toS, proposal };
+  });
+}
+
+/** The controller's value can also end without a move or a version. No log has that, so it is read from the samples. */
+function readControllerMoves(run: Run, name: string, versions: readonly Step[]): readonly ControllerMove[] {
+  const moves = readMoves(run.world.nodes)
+    .filter(({ variable, from, value }) => variable === name && from !== value)
+    .map(({ atUs, from, value, cause }) => ({ atS: atUs / SECOND_US, from, value, cause }));
+  return moves.flatMap((move, at): readonly ControllerMove[] => {
+    const agreed = Number(versions.findLast(({ atS }) => atS <= move.atS)?.value);
+    const nextVersion = versions.find(({ atS }) => atS > move.atS);
+    const untilS = Math.min(moves[at + 1]?.atS ?? Infinity, nextVersion?.atS ?? Infinity);
+    const release = run.samples.find(
+      ({ atUs, telemetry }) =>
+        atUs / SECOND_US > move.atS &&
+        atUs / SECOND_US < untilS &&
+        (telemetry as TelemetrySample).values[name] === agreed,
+    );
+    return release === undefined || agreed === move.value
+      ? [move]
+      : [move, { atS: release.atUs / SECOND_US, from: move.value, value: agreed, cause: "released" }];
+  });
+}
+
+function continuesSeries(last: ControllerMove | undefined, move: ControllerMove): boolean {
+  if (last === undefined || last.cause === "released" || move.cause === "released") return false;
+  return move.atS - last.atS < SERIES_GAP_S && move.value > move.from === last.value > last.from;
+}
+
+function joinSteps(
+  versions: readonly Step[],
+  moves: readonly ControllerMove[],
+  ranges: readonly RangeSpan[],
+): readonly Step[] {
+  const path: Step[] = [];
+  for (const one of [...versions, ...moves].toSorted((a, b) => a.atS - b.atS)) {
+    const last = path.at(-1);
+    if ("id" in one) {
+      const isPinned = one.cause === "forced" && last?.cause === "controller" && last.value === one.value;
+      path.push(isPinned ? { ...one, cause: "pinned" } : one);
+      continue;
+    }
+    const earlier = continuesSeries(last?.moves.at(-1), one) ? path.pop() : undefined;
+    path.push({
+      id: earlier?.id ?? `move-${Math.round(1_000 * one.atS)}`,
+      atS: one.atS,
+      value: one.value,
+      cause: "controller",
+      triedCount: 0,
+      proposal: ranges.findLast(({ fromS }) => fromS <= one.atS)?.proposal ?? null,
+      moves: [...(earlier?.moves ?? []), one],
+    });
+  }
+  return path;
 }
 
 export function readPath(
   run: Run,
   { name, value: present }: ShownVariable,
-): { readonly path: readonly Step[]; readonly trials: readonly TrialMark[] } {
+): Pick<TuningData, "path" | "approved" | "trials"> {
   const variable = variableOf(readTeam(run.world.nodes), name);
-  const start: Step = { version: 1, atS: 0, value: present, cause: "start", triedCount: 0, proposal: null };
   // A setting that nobody has proposed yet has no variable in the log.
-  if (variable === undefined) return { path: [start], trials: [] };
+  if (variable === undefined) return { path: [startAt(present)], approved: [], trials: [] };
   const trials = readTeamTrials(run, name);
-  const activations = run.scoreboard.activations.filter((one) => one.variable === name);
-  const path: Step[] = [];
-  for (const record of variable.history) {
-    const { version, value, proposal } = record;
-    const atUs = activations.find((one) => one.version === version)?.atUs;
-    // A version without a time is older than the scoreboard's memory, or so new that its event is still to come.
-    if (atUs === undefined && path.length > 0 && version > (activations[0]?.version ?? 0)) continue;
-    if (atUs === undefined || version === 1) {
-      path[0] = { ...start, version, value };
-      continue;
-    }
-    const [atS, sinceS] = [atUs / SECOND_US, path.at(-1)?.atS ?? 0];
-    const epoch = trials.findLast((one) => one.proposal === proposal)?.epoch;
-    const rivals = trials.filter((one) => one.epoch === epoch && one.atS >= sinceS && one.atS <= atS);
-    const triedCount = new Set(rivals.map((one) => one.value)).size;
-    path.push({ version, atS, value, proposal, triedCount, cause: findCause(run, record) });
-  }
+  const versions = readVersions(run, variable, trials);
+  const approved = readRanges(run, name, versions);
   const solos = readSoloTrials(run, variable).map(({ atUs, value }) => ({
     atS: atUs / SECOND_US,
     value,
     toS: atUs / SECOND_US,
   }));
   return {
-    path,
+    path: joinSteps(versions, readControllerMoves(run, name, versions), approved),
+    approved,
     trials: [...solos, ...trials.map(({ atS, value, toS }) => ({ atS, value, toS }))],
   };
 }

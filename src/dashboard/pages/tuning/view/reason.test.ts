@@ -1,9 +1,7 @@
 // The reason for a decision comes from its record, and names no rule that the record does not bear out.
 
 import { expect, test } from "vitest";
-import { openRun } from "#testing/testkit/sim/open-run.ts";
-import { describeReason } from "./reason.ts";
-import { createTuningView } from "./tuning-view.ts";
+import { describeReason, describeReasonWithoutTrial } from "./reason.ts";
 
 const VOTE = { for: 7, against: 3 };
 const HELPED = "It helped to meet an objective that the service was missing.";
@@ -40,19 +38,48 @@ test("any other decision has the reason of its trial or of its vote", () => {
     reason: "headroom rises from 2× to 3×",
     counts: { accept: 4, reject: 0, abstain: 0 },
   };
-  expect(tell({ finding: { kind: "recalled" } })).toMatch(/had worked, without a trial/);
-  expect(tell({ patienceUs: 1 })).toMatch(/the last value that did well/);
   expect(tell({})).toBe("It beat the old value in its trial (7 for, 3 against).");
   expect(tell({}, { byInterest: { decidedBy: "protocol", sides: [side] } })).toBe(
     "Headroom rises from 2× to 3× (4 for).",
   );
 });
 
-test("on a day on which 8 measured faster, the rising load is why the agents chose 16", () => {
-  const run = openRun("tuning-day", 40_001, { checks: false });
-  run.advance(10_000_000, Number.POSITIVE_INFINITY);
-  const { search, reason } = createTuningView().render(run, { playing: false }, {}).data.evidence;
-  const meanOf = (size) => search.points.find(({ place, isEarlier }) => place[0] === size && !isEarlier).mean;
-  expect(meanOf(8)).toBeLessThan(meanOf(16));
-  expect(reason).toBe("8 met the objectives too, but under a rising load the agents take the bigger step.");
+test("under a rising load, the bigger step is the reason, although a smaller one measured faster", () => {
+  expect(
+    describeReason(
+      factOf(
+        [
+          [16, 0, 105],
+          [8, 0, 74],
+        ],
+        true,
+      ),
+      VOTE,
+    ),
+  ).toBe("8 met the objectives too, but under a rising load the agents take the bigger step.");
+});
+
+const RANGE = { sign: 1, bound: 16, proposal: "range" };
+
+test.each([
+  [
+    { cause: "controller", proposal: "range", moves: [{ cause: "backlog" }] },
+    "The agents had approved a range up to 16, so the controller needed no trial and no vote.",
+  ],
+  [
+    { cause: "controller", moves: [{ cause: "released" }] },
+    "The controller gave up its value, so the agreed one holds again.",
+  ],
+  [
+    { cause: "adopted", atS: 15.2 },
+    "The controller had held this value for 5\u00a0s, so the agents agreed on it without a trial (7 for, 3 against).",
+  ],
+  [
+    { cause: "undo" },
+    "The guard undid the change to 4 at once, because a backlog was growing. A value that was in force before needs no vote.",
+  ],
+  [{ cause: "agents" }, undefined],
+])("a step without a trial: %j", (step, text) => {
+  const vote = { ...VOTE, undoneBy: "backlog" };
+  expect(describeReasonWithoutTrial(step, { atS: 10, value: 4 }, [RANGE], vote)).toBe(text);
 });

@@ -23,7 +23,7 @@ test("a forced value and its rollback each have their cause and their evidence",
   expect(path[1].atS).toBeCloseTo(3, 0);
   expect(evidence).toMatchObject({ isUsersRequest: true, status: { isTrouble: true } });
   expect(read({ decision: "2" }).evidence).toMatchObject({
-    version: 2,
+    step: "2",
     search: { candidate: { place: [90] } },
   });
   expect(read({ variable: "no such variable", decision: "x" }).variable.name).toBe("size");

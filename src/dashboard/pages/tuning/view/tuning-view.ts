@@ -24,7 +24,7 @@ import {
   readTeam,
   readTrialsOf,
   readTuning,
-  readVariableValues,
+  readVariablesInForce,
 } from "#mabeam/platform/index.ts";
 import { findProposal, variableOf } from "#mabeam/variables/index.ts";
 import { type LiveView, textParam, type ViewParams } from "#worker/live-view.ts";
@@ -32,16 +32,16 @@ import { hasPlatform } from "../../shared/view/has-platform.ts";
 import { readOffers } from "../../shared/view/offers.ts";
 import { createSearchReading, type SearchReading } from "../../shared/view/search-reading.ts";
 import { readSearchStatus } from "../../shared/view/search-status.ts";
-import type { Condition, DecisionEvidence, Step, TuningData, Variable } from "./assigns.ts";
+import type { Condition, DecisionEvidence, TuningData, Variable } from "./assigns.ts";
 import { readLiveTrials, readPath } from "./path.ts";
-import { describeReason } from "./reason.ts";
+import { describeReason, describeReasonWithoutTrial } from "./reason.ts";
 
 /** The present is rounded down to this, so that a playing run sends no more differences than it has to. */
 const AXIS_STEP_US = 100_000;
 const FAULTS_MAX = 40;
 
 /**
- * Parameters: `variable`; `decision`, the version whose evidence is shown; and `suggest`, as `createSearchReading` reads it.
+ * Parameters: `variable`; `decision`, the id of the step whose evidence is shown; and `suggest`, as `createSearchReading` reads it.
  * The page itself reads `fixed`, the visitor's value.
  */
 export function createTuningView(): LiveView<"tuning"> {
@@ -83,7 +83,7 @@ function readTuningData(
   readSearchOf: ReturnType<typeof createSearchReading>,
 ): TuningData | null {
   const { nodes, scenario, nowUs, parameters } = run.world;
-  const agreed = readVariableValues(nodes)
+  const declared = readVariablesInForce(nodes)
     .filter(({ name }) => !isTrainingBesideService(nodes, name))
     .map(({ name, spec, value, isLive }) => ({
       ...variableWords(scenario, name),
@@ -91,12 +91,12 @@ function readTuningData(
       value,
       ...(isLive && { isLive }),
     }));
-  const leading = findLeadingVariable(run, agreed);
+  const leading = findLeadingVariable(run, declared);
   const wanted = textParam(params, "variable");
   const reading = readSearchOf(run, { ...params, variable: wanted || leading?.name });
   // The search also offers the settings that have no variable yet, but not the variables that nothing measures.
   const offered = [
-    ...new Map([...agreed, ...(reading?.variables ?? [])].map((one) => [one.name, one])).values(),
+    ...new Map([...declared, ...(reading?.variables ?? [])].map((one) => [one.name, one])).values(),
   ];
   // Nothing measures the variable of a user's own team, but it acts on the running service.
   const ofTeam = listTeamVariables(scenario);
@@ -106,7 +106,7 @@ function readTuningData(
   const variable = [wanted, leading?.name].flatMap((name) => variables.filter((one) => one.name === name))[0];
   if (variable === undefined) return null;
   const { name } = variable;
-  const { path, trials } = readPath(run, variable);
+  const { path, approved, trials } = readPath(run, variable);
   const hasTraffic = readLosses(run.world) !== undefined;
   // The traffic has no bearing on a variable that is judged on copies or by a function.
   const seconds = hasTraffic && variable.isLive ? readLossSeconds(run) : [];
@@ -114,7 +114,7 @@ function readTuningData(
   const clients = readClientFigures(nodes);
   const team = ownTeamOf(nodes[0]) ? "own team" : "built-in";
   return {
-    ...{ variables, variable, path, trials, seconds },
+    ...{ variables, variable, path, approved, trials, seconds },
     liveTrials: readLiveTrials(run),
     spanS: [
       (run.samples[0]?.atUs ?? 0) / SECOND_US,
@@ -128,7 +128,8 @@ function readTuningData(
     tuner: (parameters as PlatformParameters).tuning === "off" ? "off" : team,
     conditions: readConditions(run, hasTraffic),
     goals: readGoalLevels(nodes),
-    evidence: reading?.search.specs[0].name === name ? readDecision(run, reading, path, params) : null,
+    evidence:
+      reading?.search.specs[0].name === name ? readDecision(run, reading, { path, approved }, params) : null,
     suggestion: reading?.suggestion ?? null,
     offers: (variable.isLive ? [traffic, slow] : [handwriting ?? traffic]).filter((offer) => offer !== null),
     hasOwnInputs: run.notes.some((note) => !isScripted(run.world, note)),
@@ -141,41 +142,43 @@ function readTuningData(
 
 /**
  * The selected decision. Without one, it is the user's own request while that is in play, and otherwise the newest choice
- * among several values.
+ * among several values, or step of the controller or the guard.
  */
 function readDecision(
   run: Run,
   { search, status, proposal, inPlay }: SearchReading,
-  path: readonly Step[],
+  { path, approved }: Pick<TuningData, "path" | "approved">,
   params: ViewParams,
 ): DecisionEvidence {
   const { nodes } = run.world;
   const variable = search.specs[0].name;
   const decisions = path.filter((one) => one.proposal !== null);
-  const selected = decisions.find(({ version }) => version === Number(params["decision"]));
+  const selected = decisions.find(({ id }) => id === String(params["decision"]));
   const proposer = findProposal(readTeam(nodes), proposal ?? "")?.proposer;
   const isUsersRequest =
     status.isObstacle === true ||
     (inPlay.cueUs !== null && inPlay.variable === variable && proposer === "person");
-  const step =
-    selected ??
-    (isUsersRequest ? undefined : (decisions.findLast((one) => one.triedCount > 1) ?? decisions.at(-1)));
-  const decided = findProposal(readTeam(nodes), step?.proposal ?? "");
+  const leading = decisions.findLast(
+    ({ triedCount, cause }) => triedCount > 1 || cause === "controller" || cause === "undo",
+  );
+  const step = selected ?? (isUsersRequest ? undefined : (leading ?? decisions.at(-1)));
+  const pause = selected ? null : (status.pause ?? null);
+  const present = { step: null, proposal, search, status, pause, isUsersRequest, reason: null };
+  if (step?.proposal == null) return present;
+  const [vote] = readProposals(nodes, 1, step.proposal);
+  const common = { step: step.id, proposal: step.proposal, pause, isUsersRequest: false };
+  const reason = describeReasonWithoutTrial(step, path[path.indexOf(step) - 1], approved, vote);
+  if (reason !== undefined) return { ...common, search: null, status, reason };
+  const decided = findProposal(readTeam(nodes), step.proposal);
   const focus = decided && { variable, proposal: decided, trial: readTrialsOf(nodes, decided.id).at(-1) };
   const past = focus && readSearch(run, focus);
-  if (step === undefined || !focus || !past)
-    return { version: null, proposal, search, status, isUsersRequest, reason: null };
-  const [fact, [vote]] = [
-    readDecisionFact(nodes, focus.proposal.id),
-    readProposals(nodes, 1, focus.proposal.id),
-  ];
-  const isAgents = step.cause === "agents" || step.cause === "return";
+  if (!focus || !past) return present;
+  const fact = readDecisionFact(nodes, step.proposal);
   return {
-    version: step.version,
-    proposal: step.proposal,
+    ...common,
     search: past,
     status: readSearchStatus(run, focus),
-    isUsersRequest: false,
-    reason: isAgents && fact?.trial.source === "live" && vote ? describeReason(fact, vote) : null,
+    reason:
+      step.cause === "agents" && fact?.trial.source === "live" && vote ? describeReason(fact, vote) : null,
   };
 }

@@ -51,8 +51,9 @@ function brokenLimitTexts({ interests, conflict }: CoordinationData): readonly s
     });
 }
 
-function isEveryValuePastLimit({ points, interests }: Conflict): boolean {
+function isEveryValuePastLimit({ points, interests, isUntried }: Conflict): boolean {
   return (
+    !isUntried &&
     points.length > 0 &&
     points.every(({ levels }) => interests.some((one) => breaksLimit(one, levels[one.id])))
   );
@@ -65,7 +66,7 @@ export function forcedText(data: CoordinationData): string | undefined {
   const deed = `${proposerText(shown.by)} forced ${valuesText(data, shown.changes)} without a vote`;
   const old = listed(shown.changes.map(({ baseValue }) => valueText(baseValue)));
   if (shown.probation !== "failed") {
-    if (shown.state === "rolled_back") return `${deed}. It was later rolled back to ${old}`;
+    if (shown.state === "rolled_back" || shown.undoneBy) return `${deed}. It was later rolled back to ${old}`;
     return `${deed}. ${shown.isOnProbation ? "It is on probation: harm rolls it back" : "It was kept after its probation"}`;
   }
   const { pooled, quantity } = shown.search?.evidence.findLast(({ verdict }) => verdict === "harmful") ?? {};
@@ -106,12 +107,13 @@ export function activityOutcome(data: CoordinationData): TopicOutcome | undefine
       : isUrgent
         ? "The nodes miss an objective"
         : past.join(", and ");
+  const resting = data.variables.some(({ isControlled }) => isControlled)
+    ? "The controller follows the load, within the range that the agents approved"
+    : "The agents vote when a trial finds a better value";
   const sentences = [
     forced,
     problem || inForceText(data),
-    isStuck && !isUrgent
-      ? "No tried value keeps every limit"
-      : (trying ?? "The agents vote when a trial finds a better value"),
+    isStuck && !isUrgent ? "No tried value keeps every limit" : (trying ?? resting),
   ];
   return {
     tone: isUrgent ? "warning" : trying ? "pending" : "neutral",

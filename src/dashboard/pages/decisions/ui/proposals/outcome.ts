@@ -6,6 +6,7 @@ import { decidingRule, groundsText, reasonText, sentenceOf } from "#analysis/nar
 import { figureText } from "#analysis/trials/wording.ts";
 import { pluralize } from "#beam/base/index.ts";
 import { quorumSize } from "#mabeam/pbft/index.ts";
+import { WARNING_TEXTS } from "#mabeam/platform/index.ts";
 import { withOutage } from "../../../../parts/picture/outage.ts";
 import type { TopicOutcome } from "../../../../parts/picture/topic.tsx";
 import { formatDuration } from "../../../../parts/widgets/format.ts";
@@ -33,12 +34,18 @@ export function outcomeOf(data: CoordinationData): TopicOutcome {
   return withOutage(proposalOutcome(data), data.outage, "No proposal can be decided");
 }
 
+/** The proposal as the subject of a sentence. */
+function nameChange(
+  data: CoordinationData,
+  { change, changes, needsNoTrial, reasons }: ShownProposal,
+): string {
+  if (needsNoTrial) return `“${change}”`;
+  return data.conflict || reasons ? changingText(data, changes) : change;
+}
+
 function proposalOutcome(data: CoordinationData): TopicOutcome {
-  const { unopened, protocol, conflict } = data;
-  const shown =
-    data.shown && (conflict || data.shown.reasons)
-      ? { ...data.shown, change: changingText(data, data.shown.changes) }
-      : data.shown;
+  const { unopened, protocol } = data;
+  const shown = data.shown && { ...data.shown, change: nameChange(data, data.shown) };
   if (unopened?.refusal) return { tone: "warning", text: `Your proposal was refused: ${unopened.refusal}.` };
   if (unopened !== null)
     return { tone: "pending", text: "Your proposal is waiting for the Raft log to commit it." };
@@ -84,11 +91,19 @@ function unusualEnd({
   source,
   probation,
   byInterest,
+  needsNoTrial,
+  undoneBy,
 }: ShownProposal): TopicOutcome | undefined {
+  if (undoneBy !== undefined)
+    return {
+      tone: "warning",
+      text: `${change} was accepted, but the guard undid it, because ${WARNING_TEXTS[undoneBy]}.`,
+    };
   const missing = voters.filter(({ decision }) => decision === null).length;
   switch (state) {
     case "open":
-      if (byInterest !== undefined) return { tone: "pending", text: `${change} is being voted on.` };
+      if (byInterest !== undefined || needsNoTrial)
+        return { tone: "pending", text: `${change} is being voted on.` };
       if (source === "live")
         return {
           tone: "pending",
@@ -105,7 +120,7 @@ function unusualEnd({
     case "stale":
       return {
         tone: "neutral",
-        text: `${change} was dropped, because ${source ? "a variable that it was measured under" : "the variable"} changed during the vote.`,
+        text: `${change} was dropped, because ${source && !needsNoTrial ? "a variable that it was measured under" : "the variable"} changed during the vote.`,
       };
     case "rolled_back":
       if (probation === "failed")
@@ -305,10 +320,11 @@ function causeOf(shown: ShownProposal, data: CoordinationData): string {
 // The headline of a vote that the measurements have decided: what the agents did, and why. The Overview tells the incident.
 
 /** What the agents did with the proposal, as the rest of a sentence that begins with "The agents". */
-function deedText({ state, by }: ShownProposal, findings: Findings): string {
+function deedText({ state, by, undoneBy }: ShownProposal, findings: Findings): string {
   const values = `${by === "user" ? "your proposal of " : ""}${settingsText(findings.changes)}`;
   if (state === "open") return `are voting on ${values}`;
   if (state === "rejected") return `rejected ${values}`;
+  if (undoneBy) return `accepted ${values}, but the guard undid it, because ${WARNING_TEXTS[undoneBy]}`;
   if (state === "rolled_back") return `accepted ${values}, but it was later rolled back`;
   return by === "user" || state === "accepted" ? `accepted ${values}` : changeText(findings);
 }
@@ -325,8 +341,8 @@ function trialText({ state, probation }: ShownProposal, { finding, quantity, poo
   return `In its trial, the ${quantity.name} ${pooled.after > pooled.before ? "rose" : "fell"} from ${before} to ${after}${doubt}.`;
 }
 
-function toneOf({ state }: ShownProposal, { rows, isCure }: Findings): TopicOutcome["tone"] {
-  if (state === "rolled_back") return "warning";
+function toneOf({ state, undoneBy }: ShownProposal, { rows, isCure }: Findings): TopicOutcome["tone"] {
+  if (state === "rolled_back" || undoneBy) return "warning";
   if (state === "open") return "pending";
   const isFlawed = rows.some(({ role, isFailing }) => role === "candidate" && isFailing);
   return state === "rejected" || (isFlawed && !isCure) ? "neutral" : "good";

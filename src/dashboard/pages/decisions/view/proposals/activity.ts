@@ -3,8 +3,14 @@
 import { observedSpec } from "#analysis/run/action-role.ts";
 import type { Run } from "#analysis/run/run.ts";
 import { readObservedTrials } from "#analysis/trials/observed-trials.ts";
-import { readLiveStudy, readObjectives, readTeam, type SessionReading } from "#mabeam/platform/index.ts";
-import { agreedValues, includesValues, valuesOf } from "#mabeam/tuning/model/index.ts";
+import {
+  readLiveStudy,
+  readObjectives,
+  readTeam,
+  readValuesInForce,
+  type SessionReading,
+} from "#mabeam/platform/index.ts";
+import { includesValues, valuesOf } from "#mabeam/tuning/model/index.ts";
 import type { Activity } from "./assigns.ts";
 
 /** A decided vote keeps the headline for this long, unless an objective is missed. */
@@ -49,8 +55,7 @@ export function readCure({ world, notes, scoreboard }: Run): string | undefined 
   const team = readTeam(nodes);
   const cure = team.proposals.findLast(({ stakes }) => stakes?.priority === "slo");
   if (cure?.probation !== "passed") return undefined;
-  const values = valuesOf(cure.changes);
-  const isInForce = includesValues(values, agreedValues(team, Object.keys(values)));
+  const isInForce = includesValues(readValuesInForce(nodes), valuesOf(cure.changes));
   const decidedUs = scoreboard.proposals.get(cure.id)?.decidedAtUs ?? 0;
   const hasActed = notes.some(({ record: { atUs, action } }) => {
     const spec = observedSpec(world, action);

@@ -130,6 +130,7 @@ export interface ShownProposal
       | "probation"
       | "isOnProbation"
       | "byInterest"
+      | "undoneBy"
       | "decidedUs"
       | "fanIn"
     > {
@@ -137,7 +138,9 @@ export interface ShownProposal
   readonly by: string;
   /** The user's own newest proposal. */
   readonly isOwn: boolean;
-  /** Null where a rule decided. */
+  /** It is about a pre-approved range, or a value that the controller has in force. `change` is then a sentence. */
+  readonly needsNoTrial: boolean;
+  /** Null where a rule decided, and without a trial. */
   readonly recount: Recount | null;
   /** Null unless it is open, and its value is being refined. */
   readonly refinement: RefinementProgress | null;
@@ -192,7 +195,7 @@ export interface Conflict extends Pick<TradeOff, "outdatedBy"> {
     /** The value that was in force before the vote. */
     readonly isBase: boolean;
   }[];
-  /** No trial has a result. The only point is then the value in force, as the nodes measure it now. */
+  /** No trial has a result that applies. The only point is then the value in force, as the nodes measure it now. */
   readonly isUntried: boolean;
   /** Whether the proposal in view belongs to these agents, limits and points. */
   readonly hasVote: boolean;
@@ -208,7 +211,6 @@ export interface Conflict extends Pick<TradeOff, "outdatedBy"> {
 export interface Findings extends Pick<Evidence, "quantity" | "pooled"> {
   readonly rows: readonly TriedRow[];
   readonly changes: readonly Change[];
-  readonly isReturn: boolean;
   /** The candidate improves a missed objective. */
   readonly isCure: boolean;
   /** What has decided that trial in the place of its metric, as the rest of a sentence. */
@@ -235,7 +237,9 @@ export interface CoordinationData {
   readonly clusters: readonly ClusterRow[];
   readonly variables: readonly {
     readonly spec: VariableSpec;
+    /** The one in force. */
     readonly value: VariableValue;
+    readonly isControlled: boolean;
     readonly title: string;
     readonly fullTitle?: string | undefined;
     readonly isLabel?: boolean | undefined;
@@ -247,6 +251,8 @@ export interface CoordinationData {
   readonly proposals: readonly ProposalRow[];
   /** The newest vote in which the protocol decided between opposed interests. */
   readonly contested: string | null;
+  /** The newest vote on a pre-approved range. */
+  readonly rangeVote: string | null;
   readonly highlights: readonly Highlight[];
   readonly shown: ShownProposal | null;
   /** Null while `shown` is what is happening, or what the user has selected. */

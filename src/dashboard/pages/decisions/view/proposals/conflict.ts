@@ -13,18 +13,12 @@ import {
   readInterests,
   readLiveStudy,
   readRecentLevels,
-  readTeam,
   readTradeOff,
   readTrialsOf,
+  readValuesInForce,
   type SessionReading,
 } from "#mabeam/platform/index.ts";
-import {
-  agreedValues,
-  includesValues,
-  type Trial,
-  type Values,
-  valuesOf,
-} from "#mabeam/tuning/model/index.ts";
+import { includesValues, type Trial, type Values, valuesOf } from "#mabeam/tuning/model/index.ts";
 import type { Activity, Conflict, ConflictInterest } from "./assigns.ts";
 
 /** An order that the Raft log has not committed by then is no longer drawn. */
@@ -90,7 +84,7 @@ export function readConflict(
 ): Conflict | null {
   const { nodes } = run.world;
   const committed = readInterests(nodes);
-  if (committed.length < 2 || (proposal && proposal.source !== "live")) return null;
+  if (committed.length < 2 || (proposal && proposal.source !== "live" && !proposal.range)) return null;
   // A forced value has no ballots, but the interests and their trade-off are still there.
   const vote = proposal?.votes.length ? proposal : undefined;
   const present = withOrders(run, committed);
@@ -98,7 +92,9 @@ export function readConflict(
     const side = vote?.byInterest?.sides.find(({ ballot }) => ballot.interest === one.id);
     return side ? { ...one, agents: side.agents, limit: side.ballot.limit } : one;
   });
-  const names = proposal?.changes.map(({ variable }) => variable) ?? [readLiveStudy(nodes)?.id ?? ""];
+  const names = proposal?.changes.map(({ variable }) => proposal.range?.variable ?? variable) ?? [
+    readLiveStudy(nodes)?.id ?? "",
+  ];
   const voted = vote && readTrialsOf(nodes, vote.id).findLast(({ effects }) => effects !== undefined);
   const isChanged = differ(atVote, present);
   const isPastLimit = committed.some((one) => one.isPastLimit);
@@ -113,13 +109,19 @@ export function readConflict(
     latest && (isComparable || !hasVote)
       ? latest
       : readTradeOff(nodes, names, knownAtVote(trials, voted, vote?.decidedUs), voted);
-  const agreed = agreedValues(readTeam(nodes), names);
+  const inForce = Object.fromEntries(
+    Object.entries(readValuesInForce(nodes)).filter(([name]) => names.includes(name)),
+  );
   const recent = isPastLimit || isCure ? readRecentLevels(nodes, run.world.nowUs) : {};
   // A short trial may have missed a metric that the nodes have measured since, and that the headline quotes.
   const since = isChosen || (tradeOff.outdatedBy !== null && !isCure) ? {} : recent;
   const quantities = readInterestQuantities(nodes);
-  const isUntried = tradeOff.points.length === 0 && !hasVote && !isChosen;
-  const points = isUntried ? presentPoint(run, agreed) : tradeOff.points;
+  // A vote without a trial is drawn beside earlier trials only while their conditions last.
+  const isUntried =
+    hasVote && (vote.range || vote.isInForce)
+      ? tradeOff.points.length === 0 || tradeOff.outdatedBy !== null
+      : tradeOff.points.length === 0 && !hasVote && !isChosen;
+  const points = isUntried ? presentPoint(run, inForce) : tradeOff.points;
   return {
     variables: names,
     interests: (hasVote && (isChosen || vote.byInterest) ? atVote : present).flatMap(
@@ -131,12 +133,12 @@ export function readConflict(
     isUntried,
     points: points.map(({ values, levels }) => ({
       place: names.map((name) => values[name] ?? ""),
-      levels: includesValues(values, agreed) ? { ...since, ...levels } : levels,
-      isInForce: includesValues(values, agreed),
+      levels: includesValues(values, inForce) ? { ...since, ...levels } : levels,
+      isInForce: includesValues(values, inForce),
       isProposed: hasVote && includesValues(values, valuesOf(vote.changes)),
       isBase: hasVote && includesValues(values, valuesOf(vote.changes, "baseValue")),
     })),
-    outdatedBy: tradeOff.outdatedBy,
+    outdatedBy: isUntried ? null : tradeOff.outdatedBy,
     recent,
     isCure,
     hasVote,

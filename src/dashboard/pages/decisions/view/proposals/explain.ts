@@ -40,6 +40,9 @@ export function explain(session: SessionReading): Explanation {
   const { result, protocol, votes, byInterest } = session;
   if (byInterest !== undefined) return explainInterests(session, byInterest);
   const tally = `${session.for} for and ${session.against} against, of ${votes.length}.`;
+  // Without a trial, rounds and bids have no measured gain to show.
+  const hasGains = result?.protocol === "refinement" || result?.protocol === "auction";
+  if (hasGains && (session.range || session.isInForce)) return explainVotes(session, tally);
   switch (result?.protocol) {
     case "weighted":
       return explainWeights(session, result);

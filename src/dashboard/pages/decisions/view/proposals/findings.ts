@@ -9,7 +9,7 @@ import { changesOf } from "#analysis/incident/decisions.ts";
 import { isAccepted, isByInterest } from "#analysis/narration/vote-wording.ts";
 import type { Run } from "#analysis/run/run.ts";
 import { listTriedRows } from "#analysis/trials/tried-rows.ts";
-import { isReturn, readEvidence, readFinding, readTrialsOf } from "#mabeam/platform/index.ts";
+import { readEvidence, readFinding, readTrialsOf } from "#mabeam/platform/index.ts";
 import type { CoordinationData, Findings, ShownProposal } from "./assigns.ts";
 
 const ROWS_MAX = 8;
@@ -55,7 +55,6 @@ export function readFindings(run: Run, page: Page): Findings | null {
   return {
     ...{ rows, isCure, quantity, pooled },
     changes: changesOf(run, shown),
-    isReturn: isReturn(nodes, shown.id),
     finding: readFinding(nodes, trial) ?? null,
   };
 }

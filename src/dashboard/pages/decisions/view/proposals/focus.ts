@@ -24,7 +24,9 @@ export function readFocus(run: Run, proposals: readonly SessionReading[], isChos
   if (scenario.id === "weighted-voting" && hasContestedWeights(parameters)) return { kind: "weights" };
   const isCompared = scenario.id === "voting-protocols" && String(parameters.protocol) in COUNTING_RULES;
   if (!isCompared || isChosen) return null;
-  const votes = proposals.map((one) => comparedVote(run, one));
+  const votes = proposals
+    .filter(({ range, isInForce }) => !range && !isInForce)
+    .map((one) => comparedVote(run, one));
   if (votes[0] === null) return null;
   const compared = votes.filter((vote) => vote !== null).slice(0, VOTES_COMPARED);
   return { kind: "recount", votes: compared.toReversed() };

@@ -1,7 +1,12 @@
 /** The newest proposals, one of them in full, and what is needed to repeat the run. */
 
 import { shortValue } from "#analysis/incident/words.ts";
-import { labelVariable, variableWords } from "#analysis/narration/variable-wording.ts";
+import {
+  describeRange,
+  labelVariable,
+  settingText,
+  variableWords,
+} from "#analysis/narration/variable-wording.ts";
 import { decidingRule } from "#analysis/narration/vote-wording.ts";
 import { findYourRequest, isYourProposal } from "#analysis/run/proposers.ts";
 import type { Run } from "#analysis/run/run.ts";
@@ -14,17 +19,20 @@ import type { InputRecord } from "#beam/world/input.ts";
 import { RAFT_LOG, SESSIONS_TRACED, TRACED_MESSAGES_MAX } from "#mabeam/coordination/index.ts";
 import {
   costsOf,
-  isReturn,
   ownTeamOf,
   type PlatformParameters,
+  readControl,
   readInterests,
   readLiveStudy,
   readMetric,
   readOutage,
   readProposableSettings,
   readProposals,
+  readRangeChange,
   readSessions,
   readTeam,
+  readTuning,
+  readVariablesInForce,
   readVariableTitle,
   type SessionReading,
 } from "#mabeam/platform/index.ts";
@@ -39,6 +47,7 @@ import {
 } from "#mabeam/protocols/index.ts";
 import type { Proposal } from "#mabeam/variables/index.ts";
 import type { LiveView } from "#worker/live-view.ts";
+import { capitalised } from "../../../shared/view/messages.ts";
 import { readActivity, readCure } from "./activity.ts";
 import type { CoordinationData, Lane, ProposalRow, ShownLie, ShownProposal, Voter } from "./assigns.ts";
 import { clusterRowsOf } from "./cluster-rows.ts";
@@ -114,7 +123,7 @@ function readCoordination(run: Run, wanted: unknown): Omit<CoordinationData, "fi
   const shown = chosen ?? held ?? followed;
   const latest = chosen || focus ? null : readActivity(run, shown);
   const activity = held === undefined || latest?.isUrgent || held.byInterest ? latest : null;
-  const { roster, variables } = readTeam(nodes);
+  const { roster } = readTeam(nodes);
   const members = roster.filter(({ desired }) => desired !== "retired");
   const electorate = members.map(({ agent, home }) => ({ agent, node: home, incarnation: 0, weight: 1 }));
   return {
@@ -130,18 +139,14 @@ function readCoordination(run: Run, wanted: unknown): Omit<CoordinationData, "fi
     teamChangesUs: teamChangesIn(run),
     undecided: undecidedIn(run, proposals),
     clusters: clusterRowsOf(parameters, electorate),
-    variables: [...Object.values(variables), ...readProposableSettings(nodes)].map(({ spec, value }) => ({
-      spec,
-      value,
-      title: variableWords(scenario, spec.name).title ?? readVariableTitle(nodes, spec.name),
-      fullTitle: variableWords(scenario, spec.name).fullTitle,
-      isLabel: variableWords(scenario, spec.name).isLabel,
-      isLive: readLiveStudy(nodes, spec.name) !== undefined,
-    })),
+    variables: listVariables(run),
     costs: costsOf(sessions),
     metric: readMetric(nodes),
     proposals: [...proposals.map((one) => rowOf(run, one)), ...olderRows(run)],
     contested: readTeam(nodes).proposals.findLast(isContested)?.id ?? null,
+    rangeVote:
+      readTeam(nodes).proposals.findLast(({ changes: [one] }) => one && readRangeChange(nodes, one))?.id ??
+      null,
     highlights: highlightsOf(sessions, Number(parameters.nodes) * Number(parameters.agentsPerNode)),
     shown: shown === undefined ? null : showProposal(run, shown, shown === own),
     activity,
@@ -156,6 +161,19 @@ function readCoordination(run: Run, wanted: unknown): Omit<CoordinationData, "fi
     unopened: wanted === undefined && isRecent ? unopened : null,
     inputs: portableInputs(run),
   };
+}
+
+function listVariables({ world: { nodes, scenario } }: Run): CoordinationData["variables"] {
+  return [...readVariablesInForce(nodes), ...readProposableSettings(nodes)].map(({ spec, value }) => {
+    const {
+      title = readVariableTitle(nodes, spec.name),
+      fullTitle,
+      isLabel,
+    } = variableWords(scenario, spec.name);
+    const isControlled = readControl(nodes, spec.name) !== undefined;
+    const isLive = readLiveStudy(nodes, spec.name) !== undefined;
+    return { spec, value, isControlled, title, fullTitle, isLabel, isLive };
+  });
 }
 
 function teamChangesIn({ world: { inputs, scenario } }: Run): readonly number[] {
@@ -249,7 +267,7 @@ function readOwn(run: Run, proposals: readonly SessionReading[]): OwnProposal {
 
 type Listed = Pick<
   SessionReading,
-  "id" | "number" | "changes" | "state" | "isOnProbation" | "durationUs" | "messages"
+  "id" | "number" | "changes" | "state" | "isOnProbation" | "durationUs" | "messages" | "isInForce"
 > & { readonly votes: readonly unknown[] };
 
 function outcomeText({ state, votes, isOnProbation }: Listed): string {
@@ -261,9 +279,18 @@ function titleOf({ world }: Run, name: string): string {
   return labelVariable(variableWords(world.scenario, name));
 }
 
+/** A proposal that needs no trial, as an imperative sentence. Undefined for any other. */
+function describeWithoutTrial({ world }: Run, { changes: [change], isInForce }: Listed): string | undefined {
+  if (change === undefined) return undefined;
+  const range = readRangeChange(world.nodes, change);
+  const words = variableWords(world.scenario, range?.variable ?? change.variable);
+  if (range !== undefined) return capitalised(describeRange(words, range));
+  return isInForce && `Keep ${settingText(words, `${change.value}`)}, which the controller has set`;
+}
+
 function rowOf(run: Run, proposal: Listed): ProposalRow {
   const { id, number, changes, durationUs, messages } = proposal;
-  const outcome = outcomeText(proposal);
+  const isUndone = readTuning(run.world.nodes).rollbacks.some((one) => one.proposal === number);
   const texts = changes.map(
     ({ variable, baseValue, value }) =>
       `${titleOf(run, variable)} ${shortValue(`${baseValue}`)} → ${shortValue(`${value}`)}`,
@@ -272,8 +299,8 @@ function rowOf(run: Run, proposal: Listed): ProposalRow {
     id,
     number,
     variable: changes[0]?.variable ?? "",
-    change: texts.join(", "),
-    outcome: outcome === OUTCOMES.accepted && isReturn(run.world.nodes, id) ? "Return accepted" : outcome,
+    change: describeWithoutTrial(run, proposal) ?? texts.join(", "),
+    outcome: isUndone ? OUTCOMES.rolled_back : outcomeText(proposal),
     durationUs,
     messages: messages.length,
   };
@@ -282,7 +309,8 @@ function rowOf(run: Run, proposal: Listed): ProposalRow {
 function showProposal(run: Run, proposal: SessionReading, isOwn: boolean): ShownProposal {
   const { nodes, parameters } = run.world;
   const { id, state, changes, result, needed, against, metric, messages, withoutVote } = proposal;
-  const { source, probation, isOnProbation, byInterest } = proposal;
+  const { source, probation, isOnProbation, byInterest, undoneBy } = proposal;
+  const needsNoTrial = proposal.range !== undefined || proposal.isInForce === true;
   const lie = readLie(nodes, proposal.number);
   const voters = withRealBallots(votersOf(run, proposal), lie);
   const lanes = lanesOf(proposal, voters);
@@ -290,7 +318,7 @@ function showProposal(run: Run, proposal: SessionReading, isOwn: boolean): Shown
   const electorate = logged?.electorate ?? [];
   const isUnmeasured = ownTeamOf(nodes[0]) !== undefined && source === undefined;
   const search =
-    logged && !isUnmeasured
+    logged && !isUnmeasured && !needsNoTrial
       ? readSearch(run, { variable: changes[0]?.variable ?? "", proposal: logged, trial: undefined })
       : null;
   return {
@@ -300,6 +328,8 @@ function showProposal(run: Run, proposal: SessionReading, isOwn: boolean): Shown
     ...(source && { source }),
     ...(probation && { probation }),
     ...(byInterest && { byInterest }),
+    ...(undoneBy && { undoneBy }),
+    needsNoTrial,
     reasons:
       isUnmeasured && voters.length > 0
         ? Object.fromEntries(proposal.votes.map(({ agent, reason }) => [agent, reason]))
@@ -308,8 +338,13 @@ function showProposal(run: Run, proposal: SessionReading, isOwn: boolean): Shown
     decidedUs: proposal.decidedUs,
     fanIn: proposal.fanIn,
     refinement:
-      (state === "open" && source !== "live" && readRefinementProgress(nodes, proposal.number)) || null,
-    recount: logged && decidingRule(byInterest, state) === undefined ? recount(logged) : null,
+      (state === "open" &&
+        source !== "live" &&
+        !needsNoTrial &&
+        readRefinementProgress(nodes, proposal.number)) ||
+      null,
+    recount:
+      logged && !needsNoTrial && decidingRule(byInterest, state) === undefined ? recount(logged) : null,
     metricName: (source === "live" ? search?.quantity.name : undefined) ?? metric?.name ?? "validation loss",
     clusters: clusterRowsOf(parameters, electorate, proposal),
     lanes: lanes.slice(0, LANES_MAX),

@@ -12,13 +12,14 @@ import { labelPath, listObstacles } from "./tuning-picture.tsx";
 
 const spec = { name: "size", type: "integer", min: 1, max: 32, initial: 2, scale: "log" };
 
-function sceneWith(rows, path = [{ version: 1, atS: 0, value: 2 }], trials = []) {
+function sceneWith(rows, path = [{ id: "1", atS: 0, value: 2, moves: [] }], trials = []) {
   const data = {
     variable: { name: "size", spec },
     spanS: [0, 20],
     seconds: [],
     conditions: [],
     path,
+    approved: [{ sign: 1, start: 2, bound: 16, fromS: 2, toS: null }],
     trials,
   };
   const periods = [0, 10].map((fromS) => ({ fromS, toS: fromS + 10 }));
@@ -57,8 +58,8 @@ test("the band says “only” where the neighbouring values were run and failed
 test("however many decisions there are, no label covers another, a mark or a line", () => {
   for (const count of [2, 5, 12, 40]) {
     const path = Array.from({ length: count }, (_, at) => ({
-      ...{ version: at + 1, atS: (20 * at) / count, value: 1 + ((at * 7) % 32) },
-      ...{ cause: "agents", triedCount: at % 4 },
+      ...{ id: `${at + 1}`, atS: (20 * at) / count, value: 1 + ((at * 7) % 32) },
+      ...{ cause: "agents", triedCount: at % 4, moves: [] },
     }));
     const [scene, layout] = sceneWith(
       [],

@@ -1,4 +1,4 @@
-/** A variable against time: the values that work, the agents' trials and path, the best fixed value and the visitor's line. */
+/** A variable against time: the values that work, the trials, the approved range, the value in force, the best fixed value and the visitor's line. */
 
 import type { PointerEvent, ReactNode } from "react";
 import { formatCount, formatSeconds } from "#analysis/figures/numbers.ts";
@@ -12,8 +12,9 @@ import { NO_MOTION } from "../../../../parts/picture/search/search-layout.ts";
 import { Badge, Box, Label } from "../../../../parts/picture/shapes.tsx";
 import { describeRange } from "../../../../parts/range-shade.tsx";
 import { preventScrolling, sliderProps } from "../../../../parts/slider-props.ts";
+import type { RangeSpan, Step } from "../../view/assigns.ts";
 import { describeStep, nameValue } from "../words.ts";
-import { type Cell, labelBand, listCells } from "./band-cells.ts";
+import { labelBand, listCells } from "./band-cells.ts";
 import { Conditions, findPlateaus } from "./conditions.tsx";
 import { Labels } from "./labels.tsx";
 import { type Layout, layOut, listValueTicks, type Scene } from "./layout.ts";
@@ -26,14 +27,18 @@ interface TuningPictureProps {
   /** Each strip of losses ends with its total, for a picture that stands alone. */
   readonly hasTotals: boolean;
   readonly onMove: (value: VariableValue) => void;
-  readonly onSelect: (version: number) => void;
+  readonly onSelect: (step: string) => void;
 }
 
 const SIZES = { wide: { width: 720, height: 400 }, narrow: { width: 360, height: 420 } };
 const PILL_HEIGHT = 24;
 
+function describeApproved({ sign, bound }: RangeSpan): string {
+  return `pre-approved ${sign > 0 ? "up" : "down"} to ${placeText([bound])}`;
+}
+
 function describeScene({ data, standings }: Scene): string {
-  const { variable, path, conditions, seconds } = data;
+  const { variable, path, approved, conditions, seconds } = data;
   const during = (fromS: number, toS: number | null): string =>
     toS === null ? `Since ${Math.round(fromS)} s` : `From ${Math.round(fromS)} to ${Math.round(toS)} s`;
   return [
@@ -41,6 +46,7 @@ function describeScene({ data, standings }: Scene): string {
       ({ fromS, toS, perSecond }) => `${during(fromS, toS)}: ${formatCount(perSecond)} a second.`,
     ),
     ...conditions.map(({ fromS, toS, text }) => `${during(fromS, toS)}: ${text}.`),
+    ...approved.map((range) => `${during(range.fromS, range.toS)}: ${describeApproved(range)}.`),
     ...path.map((step) => `At ${formatSeconds(step.atS)}: ${describeStep(variable, step)}.`),
     ...(standings?.best?.value == null
       ? []
@@ -53,7 +59,11 @@ function listLegend({ data, standings, band, axis }: Scene, hasTotals: boolean):
     <rect className={className} x={-10} y={-7} width={20} height={14} rx={3} />
   );
   const trial = { mark: <circle className="tuning-trial" r={5.5} />, text: "trial" };
-  const trials = data.trials.length > 0 || data.tuner === "built-in" ? [trial] : [];
+  const controller = { mark: <path className="tuning-controlled" d="M-10 4H0V-4H10" />, text: "controller" };
+  const trials = [
+    ...(data.trials.length > 0 || data.tuner === "built-in" ? [trial] : []),
+    ...(data.path.some(({ cause }) => cause === "controller") ? [controller] : []),
+  ];
   const range = data.range
     ? [{ mark: <path className="tuning-range" d="M-10 0h20" />, text: describeRange(data.range) }]
     : [];
@@ -92,7 +102,7 @@ export function TuningPicture(props: TuningPictureProps): ReactNode {
   );
 }
 
-function outline(cells: readonly Cell[]): string {
+function outline(cells: readonly Rectangle[]): string {
   return cells
     .map(
       ({ left, right, top, bottom }) =>
@@ -108,12 +118,13 @@ function Plot({
   onSelect,
   canvas,
 }: TuningPictureProps & { readonly canvas: Canvas }): ReactNode {
-  const { data, standings, handle, endS } = scene;
+  const { data, standings, band, handle, endS } = scene;
   const strips = listStrips(scene);
   const layout = layOut(scene, canvas, strips.length, hasTotals);
-  const { values, yOf, timeAxisY } = layout;
+  const { values, xOf, yOf, timeAxisY } = layout;
   const { left, right, top, bottom } = values;
   const cells = listCells(scene, layout);
+  const ranges = listRangeAreas(scene, layout);
   const best = standings?.best?.value ?? null;
   const labels = placeLabels(
     [...labelPath(scene, layout), ...labelBand(scene, layout)],
@@ -131,6 +142,7 @@ function Plot({
         height={bottom - top}
       />
       <path className="tuning-fails" d={outline(cells.filter(({ works }) => !works))} />
+      <path className="tuning-approved" d={outline(ranges)} />
       <path className="tuning-works" d={outline(cells.filter(({ works }) => works))} />
       {listValueTicks(scene, layout)
         .filter((tick) => Math.abs(yOf(tick) - yOf(handle)) > PILL_HEIGHT / 2 + 7)
@@ -139,7 +151,13 @@ function Plot({
             {fitted(placeText([tick]), left - 10)}
           </Label>
         ))}
-      {best !== null && <path className="tuning-best" d={`M${left} ${yOf(best)}H${right}`} />}
+      <path
+        className="tuning-bound"
+        d={ranges.map(({ left, right, top }) => `M${left} ${top}H${right}`).join("")}
+      />
+      {best !== null && (
+        <path className="tuning-best" d={`M${left} ${yOf(best)}H${xOf(band?.untilS ?? 0)}`} />
+      )}
       <AgentsRange {...{ scene, layout }} />
       <VisitorsLine {...{ scene, layout, onMove }} />
       <AgentsPath {...{ scene, layout, onSelect }} />
@@ -167,6 +185,45 @@ function AgentsRange({ scene: { data }, layout: { values, yOf } }: PartProps): R
   );
 }
 
+/** `top` is the height of the bound, also for a range that leads downwards. */
+function listRangeAreas({ data: { approved, spanS } }: Scene, { xOf, yOf }: Layout): readonly Rectangle[] {
+  return approved.map(({ fromS, toS, start, bound }) => ({
+    left: xOf(fromS),
+    right: xOf(toS ?? spanS[1]),
+    top: yOf(bound),
+    bottom: yOf(start),
+  }));
+}
+
+/** The value in force rises or falls at `x`, from the height `fromY` to `y`, and stays there until `right`. */
+interface Stair extends Readonly<Record<"x" | "right" | "fromY" | "y", number>> {
+  readonly isControlled: boolean;
+}
+
+function listStairs({ data: { path, spanS } }: Scene, { xOf, yOf }: Layout): readonly Stair[] {
+  const changes = path.flatMap(({ atS, value, moves }) =>
+    moves.length === 0
+      ? { atS, value, isControlled: false }
+      : moves.map((move) => ({ ...move, isControlled: move.cause !== "released" })),
+  );
+  return changes.map(({ atS, value, isControlled }, at) => ({
+    x: xOf(atS),
+    right: xOf(changes[at + 1]?.atS ?? spanS[1]),
+    fromY: yOf(changes[at - 1]?.value ?? value),
+    y: yOf(value),
+    isControlled,
+  }));
+}
+
+function isRollback({ cause }: Step): boolean {
+  return cause === "rollback" || cause === "undo";
+}
+
+/** An adopted value changes nothing on the nodes, so its mark is as small as the controller's. */
+function isMinor({ cause }: Step): boolean {
+  return cause === "controller" || cause === "adopted";
+}
+
 function AgentsPath({
   scene,
   layout,
@@ -174,13 +231,16 @@ function AgentsPath({
 }: PartProps & Pick<TuningPictureProps, "onSelect">): ReactNode {
   const { path, trials, spanS, variable, evidence } = scene.data;
   const { xOf, yOf } = layout;
-  const radius = markRadius(scene, layout);
-  const line = path.map(
-    ({ atS, value }, at) => `${at === 0 ? `M${xOf(atS)} ` : `H${xOf(atS)}V`}${yOf(value)}`,
-  );
+  const stairs = listStairs(scene, layout);
+  const trace = (isControlled: boolean): string =>
+    stairs
+      .filter((one) => one.isControlled === isControlled)
+      .map(({ x, right, fromY, y }) => `M${x} ${fromY}V${y}H${right}`)
+      .join("");
   return (
     <>
-      <path className="tuning-path" d={`${line.join("")}H${xOf(spanS[1])}`} />
+      <path className="tuning-path" d={trace(false)} />
+      <path className="tuning-controlled" d={trace(true)} />
       <path
         className="tuning-trial-time"
         d={trials.map(({ atS, toS, value }) => `M${xOf(atS)} ${yOf(value)}H${xOf(toS ?? spanS[1])}`).join("")}
@@ -198,25 +258,32 @@ function AgentsPath({
       ))}
       {path.slice(1).map((step) => {
         const at = { x: xOf(step.atS), y: yOf(step.value) };
-        const isRollback = step.cause === "rollback";
+        const radius = markRadius(scene, layout, step);
         return (
           <Control
-            key={step.version}
+            key={step.id}
             label={`At ${formatSeconds(step.atS)}: ${describeStep(variable, step)}`}
-            onPress={() => onSelect(step.version)}
+            onPress={() => onSelect(step.id)}
           >
             <circle
               className="tuning-halo"
-              data-selected={step.version === evidence?.version}
+              data-selected={step.id === evidence?.step}
               cx={at.x}
               cy={at.y}
               r={radius + 4}
             />
-            <Badge
-              {...{ at, radius }}
-              sign={isRollback ? "cross" : "tick"}
-              tone={isRollback ? "bad" : "vote"}
-            />
+            {step.cause === "controller" ? (
+              <path
+                className="tuning-move"
+                d={`M${at.x} ${at.y - radius}l${radius} ${radius}l-${radius} ${radius}l-${radius}-${radius}z`}
+              />
+            ) : (
+              <Badge
+                {...{ at, radius }}
+                sign={isRollback(step) ? "cross" : "tick"}
+                tone={isRollback(step) ? "bad" : "vote"}
+              />
+            )}
           </Control>
         );
       })}
@@ -272,8 +339,8 @@ const ROOM_PER_DECISION = 48;
 /** The distances of a label from its line. The second clears a line that runs close beside it. */
 const OFFSETS = [-13, 13, -26, 26];
 
-function markRadius({ data }: Scene, { values }: Layout): number {
-  return (values.right - values.left) / data.path.length < ROOM_PER_DECISION ? 6 : 9;
+function markRadius({ data }: Scene, { values }: Layout, step: Step): number {
+  return isMinor(step) || (values.right - values.left) / data.path.length < ROOM_PER_DECISION ? 6 : 9;
 }
 
 export function listObstacles(scene: Scene, layout: Layout): readonly Rectangle[] {
@@ -285,41 +352,49 @@ export function listObstacles(scene: Scene, layout: Layout): readonly Rectangle[
     top: y - 2,
     bottom: y + 2,
   });
-  const steps = data.path.flatMap(({ atS, value }, at) => {
-    const [x, y, before] = [xOf(atS), yOf(value), yOf(data.path[at - 1]?.value ?? value)];
-    return [
-      level(y, x, xOf(data.path[at + 1]?.atS ?? data.spanS[1])),
-      ...(at === 0
-        ? []
-        : [
-            { left: x - 2, right: x + 2, top: Math.min(y, before), bottom: Math.max(y, before) },
-            surround({ x, y }, markRadius(scene, layout) + 2),
-          ]),
-    ];
-  });
+  const stairs = listStairs(scene, layout).flatMap(({ x, right, fromY, y }) => [
+    level(y, x, right),
+    { left: x - 2, right: x + 2, top: Math.min(y, fromY), bottom: Math.max(y, fromY) },
+  ]);
   return [
-    ...steps,
+    ...stairs,
+    ...data.path
+      .slice(1)
+      .map((step) => surround({ x: xOf(step.atS), y: yOf(step.value) }, markRadius(scene, layout, step) + 2)),
+    ...listRangeAreas(scene, layout).map(({ left, right, top }) => level(top, left, right)),
     ...data.trials.map(({ atS, value }) => surround({ x: xOf(atS), y: yOf(value) }, TRIAL_RADIUS + 1)),
     ...data.trials.map(({ atS, toS, value }) => level(yOf(value), xOf(atS), xOf(toS ?? data.spanS[1]))),
     ...[fixed, standings?.best?.value].flatMap((value) => (value == null ? [] : level(yOf(value)))),
   ];
 }
 
-/** The selected decision chooses first, then the best fixed value, and then the choices among the most values. */
-export function labelPath({ data, standings }: Scene, { xOf, yOf, values }: Layout): readonly WantedLabel[] {
-  const { path, variable, evidence, tuner } = data;
-  const [start, ...decisions] = path;
-  const ranked = decisions.toSorted(
-    (a, b) =>
-      Number(b.version === evidence?.version) - Number(a.version === evidence?.version) ||
-      b.triedCount - a.triedCount ||
-      b.version - a.version,
+function listPlacesAlong(y: number, left: number, right: number): readonly Place[] {
+  return [0.55, 0.4, 0.7, 0.25, 0.85, 0.12].flatMap((share) =>
+    [-11, 11].map((offset): Place => ({ x: left + share * (right - left), y: y + offset, anchor: "middle" })),
   );
+}
+
+/** The selected decision chooses first, then the ranges and the best fixed value, and then the choices among the most values. */
+export function labelPath(
+  { data, standings, band }: Scene,
+  { xOf, yOf, values }: Layout,
+): readonly WantedLabel[] {
+  const { path, approved, variable, evidence, tuner, spanS } = data;
+  const [start, ...decisions] = path;
+  // The legend names the controller's line, so its steps need no labels.
+  const ranked = decisions
+    .filter((step) => !isMinor(step) || step.id === evidence?.step)
+    .toSorted(
+      (a, b) =>
+        Number(b.id === evidence?.step) - Number(a.id === evidence?.step) ||
+        b.triedCount - a.triedCount ||
+        b.atS - a.atS,
+    );
   const [selected, ...others] = ranked.map((step): WantedLabel => {
     const [x, y] = [xOf(step.atS), yOf(step.value)];
     return {
       texts: [describeStep(variable, step), describeStep(variable, { ...step, triedCount: 0 })],
-      tone: step.cause === "rollback" ? "bad" : "vote",
+      tone: isRollback(step) ? "bad" : step.cause === "controller" ? "neutral" : "vote",
       isBold: true,
       places: OFFSETS.flatMap((offset): Place[] => [
         { x: x + 14, y: y + offset, anchor: "start" },
@@ -329,16 +404,6 @@ export function labelPath({ data, standings }: Scene, { xOf, yOf, values }: Layo
     };
   });
   const best = standings?.best?.value;
-  const along = (y: number): readonly Place[] =>
-    [0.55, 0.4, 0.7, 0.25, 0.85, 0.12].flatMap((share) =>
-      [-11, 11].map(
-        (offset): Place => ({
-          x: values.left + share * (values.right - values.left),
-          y: y + offset,
-          anchor: "middle",
-        }),
-      ),
-    );
   const ofBest: readonly WantedLabel[] =
     best == null
       ? []
@@ -346,9 +411,16 @@ export function labelPath({ data, standings }: Scene, { xOf, yOf, values }: Layo
           {
             texts: [`best fixed ${nameValue(variable)}, ${placeText([best])}`, "best fixed"],
             tone: "neutral",
-            places: along(yOf(best)),
+            places: listPlacesAlong(yOf(best), values.left, xOf(band?.untilS ?? spanS[1])),
           },
         ];
+  const ofRanges = approved.toReversed().map(
+    (range): WantedLabel => ({
+      texts: [describeApproved(range), "pre-approved"],
+      tone: "vote",
+      places: listPlacesAlong(yOf(range.bound), xOf(range.fromS), xOf(range.toS ?? spanS[1])),
+    }),
+  );
   const ofStart: readonly WantedLabel[] =
     start === undefined || tuner === "off"
       ? []
@@ -364,5 +436,5 @@ export function labelPath({ data, standings }: Scene, { xOf, yOf, values }: Layo
             })),
           },
         ];
-  return [...(selected ? [selected] : []), ...ofBest, ...ofStart, ...others];
+  return [...(selected ? [selected] : []), ...ofRanges, ...ofBest, ...ofStart, ...others];
 }

@@ -30,13 +30,16 @@ interface RecountRowProps {
 
 export function RecountRow({ data, onShow }: RecountRowProps): ReactNode {
   const session = useSession();
-  const { contested } = data;
+  const { contested, rangeVote } = data;
   const vote = data.conflict?.hasVote ? data.shown : null;
   const recount = vote?.recount;
   if (!recount)
     return (
       <p className="control-row decisions-recount">
         {contested !== null && <Button onPress={() => onShow(contested)}>Recount a contested vote</Button>}
+        {rangeVote !== null && rangeVote !== vote?.id && (
+          <Button onPress={() => onShow(rangeVote)}>Show the vote on the range</Button>
+        )}
       </p>
     );
   return (

@@ -71,7 +71,7 @@ export function Sides(props: SidesProps): ReactNode {
     vote === null
       ? "Who wants what"
       : decidedUs === null
-        ? `The vote on ${valuesText(data, vote.changes)}`
+        ? `The vote${vote.needsNoTrial ? "" : ` on ${valuesText(data, vote.changes)}`}`
         : `The vote at ${formatSeconds(decidedUs / 1e6)}`;
   return (
     <g className="decisions-sides" transform={translate(area)}>

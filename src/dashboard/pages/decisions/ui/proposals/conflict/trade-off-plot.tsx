@@ -117,7 +117,7 @@ export function TradeOffPlot(props: PlotProps): ReactNode {
       <PointLabels
         {...{ marks, frame, limits, isLarge }}
         handles={lines.map(handleOf)}
-        isUntried={conflict.isUntried}
+        isUntried={conflict.isUntried && !conflict.hasVote}
       />
     </>
   );

@@ -195,7 +195,8 @@ interface Round {
   readonly isRunning?: boolean;
 }
 
-function roundsIn({ result, refinement }: ShownProposal): readonly Round[] {
+function roundsIn({ result, refinement, needsNoTrial }: ShownProposal): readonly Round[] {
+  if (needsNoTrial) return [];
   const ended = result?.protocol === "refinement" ? result.rounds : refinement?.rounds;
   if (ended !== undefined)
     return [

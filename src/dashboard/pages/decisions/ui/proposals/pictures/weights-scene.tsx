@@ -48,7 +48,7 @@ function linesOf({ voter, width }: Segment, weight: string, note: string | undef
 
 /** What the agents on the left, who are in favour, and those on the right have to go on. */
 function sideText(
-  { voters, byInterest }: ShownProposal,
+  { voters, byInterest, needsNoTrial }: ShownProposal,
   decision: Voter["decision"],
   isNarrow: boolean,
 ): string {
@@ -63,6 +63,7 @@ function sideText(
   );
   if (interests?.length === 1)
     return isNarrow ? `${interests[0]}` : `${interests[0]}: ${pluralize(side.length, "honest agent")}`;
+  if (needsNoTrial) return `${side.length} ${decision === "accept" ? "for" : "against"}`;
   return `${side.length} ${isNarrow ? "see" : "honest, measured"} ${decision === "accept" ? "a gain" : "no gain"}`;
 }
 
