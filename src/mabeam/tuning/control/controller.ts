@@ -16,6 +16,8 @@ const MARGIN = 1.25;
 const STEP = { least: 1.2, most: 6, again: 2, late: 1.4 } as const;
 /** A raised value is past the best if it answers less than this share of what the one before it did. */
 const PAST_BEST = 0.85;
+/** Answers count as slower from this multiple of their earlier latency. */
+const SLOWER = 1.1;
 /** A load within this share of an earlier one counts as the same. */
 const SAME_LOAD = 0.75;
 
@@ -37,8 +39,9 @@ export interface Situation {
   readonly isQueueing: boolean;
   /** The last move was so recent that the machines can hardly have changed since. */
   readonly isJustMoved: boolean;
-  /** The answers per second and node just before that move. */
+  /** The answers per second and node just before that move, and their latency. */
   readonly earlierRate: number;
+  readonly earlierLatencyUs: number;
 }
 
 /** The value with so many times as much of what adds capacity, between the limits. */
@@ -92,13 +95,24 @@ function approach(situation: Situation, anchor: Anchor): number {
   return Math.max(Math.min(...ends), Math.min(Math.max(...ends), needed));
 }
 
+/** More capacity would have drained a standing queue. If a step against late answers has made them slower, the value was too large. */
+function hasSlowedAnswers(situation: Situation, { cause, from }: Control): boolean {
+  const { range, value, flow, isJustMoved, earlierLatencyUs } = situation;
+  const wasRaised = isJustMoved && cause === "late" && range.sign * (value - from) > 0;
+  return wasRaised && flow.latencyUs > SLOWER * earlierLatencyUs;
+}
+
 /**
  * Late answers without a growing backlog mean a standing queue, or too large a value, such as a batch on slow machines. The model
  * tells which. If a step down is wrong, a backlog shows that at once, and measures the capacity.
  */
 function answerLateness(situation: Situation): Pick<Move, "value" | "anchor"> {
-  const { range, value, start, flow, anchor, isQueueing } = situation;
+  const { range, value, start, flow, anchor, isQueueing, control } = situation;
   if (needsCure(situation)) return { value: range.bound, anchor };
+  if (control !== undefined && hasSlowedAnswers(situation, control)) {
+    const lower = scaled(situation, control.from, 1 / STEP.late);
+    return { value: lower, anchor: { value: lower, capacity: MARGIN * flow.load } };
+  }
   if (anchor !== null && !isQueueing && range.sign * (value - start) > 0)
     return { value: approach(situation, anchor), anchor };
   const isMeasured = anchor === null || !isQueueing;

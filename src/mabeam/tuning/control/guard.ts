@@ -128,6 +128,7 @@ function findSituation(tick: Tick): Situation | undefined {
   // A steep change of the load is believed at once.
   const { load } = Math.abs(short.load / long.load - 1) * Math.sqrt(short.arrived + 1) > 3 ? short : long;
   const { control } = studyOf(view[TUNING], study.id);
+  const earlier = poolPulses(pulses.filter(({ age }) => Math.abs(age - monitor.pointTicks - 0.5) < 1));
   return {
     variable,
     range: tick.ignoresBound ? { ...range, bound: range.sign * Infinity } : range,
@@ -140,8 +141,8 @@ function findSituation(tick: Tick): Situation | undefined {
     backlog,
     isQueueing: tick.isQueueing,
     isLate: isLate(tick),
-    earlierRate: poolPulses(pulses.filter(({ age }) => Math.abs(age - monitor.pointTicks - 0.5) < 1))
-      .answered,
+    earlierRate: earlier.answered,
+    earlierLatencyUs: earlier.latencyUs,
     isJustMoved: monitor.pointTicks < 2 * TICKS_PER_SECOND,
   };
 }
@@ -176,8 +177,9 @@ function control(tick: Tick, situation: Situation | undefined): TuningCommand | 
 }
 
 function chooseAction(tick: Tick, situation: Situation | undefined): TuningCommand | undefined {
-  // A user's change has its trial, its probation and its holdback, which must not be disturbed.
-  if (tick.trials.some(({ by, isIdle }) => by === "person" && !isIdle)) return undefined;
+  // A user's change has its trial, its probation and its holdback, which only an overload by a surge may cut short.
+  if (tick.trials.some(({ by, isIdle }) => by === "person" && !isIdle))
+    return tick.hasLoadRisen && tick.backlog ? control(tick, situation) : undefined;
   if (tick.hasLoadRisen) return control(tick, situation) ?? undoChanges(tick) ?? stopTrial(tick);
   return undoChanges(tick) ?? stopTrial(tick) ?? control(tick, situation);
 }

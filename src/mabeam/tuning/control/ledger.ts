@@ -6,7 +6,7 @@ import { isOutage } from "../judge/index.ts";
 import { DRAIN_US } from "../live/index.ts";
 import { countBad, newestPulses, poolPulses } from "../measure/index.ts";
 import { areSameValues } from "../memory/index.ts";
-import { type Ledger, listControllable, PULSE_US, TUNING } from "../model/index.ts";
+import { type Ledger, listControllable, PULSE_US, studyOf, TUNING } from "../model/index.ts";
 import type { Tick } from "./guard.ts";
 import { type Monitor, TICKS_PER_SECOND } from "./monitor.ts";
 
@@ -14,6 +14,7 @@ import { type Monitor, TICKS_PER_SECOND } from "./monitor.ts";
 const PROVEN_TICKS = 10 * TICKS_PER_SECOND;
 /** A cure has added capacity if it answers so many times as many requests as the overloaded values did. */
 const CAPACITY_GAIN = 1.15;
+const DRAINING_US = 5_000_000;
 /** The balance is written when it has moved by so many requests, and by half of itself. */
 const BOOKED_MIN = 10;
 /** A negative balance is paid off with this share of the error budget. */
@@ -78,6 +79,12 @@ function findCure({ view, study, memory, monitor, settled }: Tick): Partial<Ledg
   return isKnown || !isNumber ? {} : { cure: { variable, sign, bound, load: flow.load } };
 }
 
+/** Whether trials have just answered the last overload. Its queues are still long, so a swing in them is no new one. */
+function isDraining({ view, study, memory, nowUs }: Tick): boolean {
+  const isByTrials = memory.overload !== null && studyOf(view[TUNING], study.id).control === undefined;
+  return isByTrials && memory.earlier.length === 0 && nowUs - memory.changedUs < DRAINING_US;
+}
+
 /** Empty while the log is up to date. `before` is the monitor of the last tick. */
 export function planNote(tick: Tick, before: Monitor, unbooked: number): Partial<Ledger> {
   const { memory, backlog } = tick;
@@ -86,7 +93,10 @@ export function planNote(tick: Tick, before: Monitor, unbooked: number): Partial
     balance < 0 !== memory.balance < 0 ||
     Math.abs(unbooked) >= Math.max(BOOKED_MIN, Math.abs(memory.balance) / 2);
   const isNewOverload =
-    backlog !== undefined && before.noBacklogTicks > TICKS_PER_SECOND && before.lossTicks < TICKS_PER_SECOND;
+    backlog !== undefined &&
+    before.noBacklogTicks > TICKS_PER_SECOND &&
+    before.lossTicks < TICKS_PER_SECOND &&
+    !isDraining(tick);
   return {
     ...(isDue && { balance }),
     ...(isNewOverload && { overload: { values: memory.values, capacity: backlog.answered } }),

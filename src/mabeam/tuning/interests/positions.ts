@@ -28,10 +28,14 @@ export function isJudgedFor(
 }
 
 /** Whether the trial has clearly moved the interest, or enough for it to vote against the change. */
-export function hasMoved({ effects, stakes }: Trial, { id }: Interest): boolean {
+export function hasMoved({ effects, stakes, changes, from }: Trial, { id }: Interest): boolean {
   const effect = effects?.[id];
   const { cause } = stakes?.stances.find(({ interest }) => interest === id) ?? {};
-  if (effect === undefined) return false;
+  // A trial beside a controlled value says nothing about the step from the agreed one.
+  const isControlled = changes.some(
+    ({ variable, baseValue }) => (from?.[variable] ?? baseValue) !== baseValue,
+  );
+  if (effect === undefined || isControlled) return false;
   const isVetoed =
     (cause === "limit" || cause === "reference") && -effect.gain > VETOED_Z * (effect.error ?? 0);
   return isClearEffect(effect) || cause === "loss" || isVetoed;

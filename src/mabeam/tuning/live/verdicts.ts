@@ -49,6 +49,7 @@ import {
   TUNING_BUGS,
   type Tuning,
   type Verdict,
+  valuesInForce,
   valuesOf,
 } from "../model/index.ts";
 import {
@@ -310,7 +311,7 @@ function effectsIn(
   const given = caseOf(draft, trial);
   const interest = loop.interests.find((one) => isJudgedFor(loop, one, trial));
   return {
-    from: agreedValues(state, given.study?.variables.map(({ spec }) => spec.name) ?? []),
+    from: valuesInForce(state, given.study?.variables.map(({ spec }) => spec.name) ?? []),
     effects: effectsOf(loop.interests, given, { interest, total }),
   };
 }

@@ -244,8 +244,9 @@ function loadNews(
     return burstNews(watch, goal);
   const { load: rate } = known;
   if (rate === null) {
-    const isMeasured =
-      byNode(readings).some(({ length }) => length >= 2) && (known.epoch > 0 || memory.baseline !== null);
+    // The first load waits for the first baseline, unless a probation holds that up.
+    const isDue = known.epoch > 0 || memory.baseline !== null || running === "probation";
+    const isMeasured = isDue && byNode(readings).some(({ length }) => length >= 2);
     return isMeasured ? { development: "load_measured", assessment: assess(watch, 1, 2) } : undefined;
   }
   const change = changes.find(({ windows, factor, z }) => {
