@@ -9,6 +9,7 @@ import {
   type Estimate,
   eventsIn,
   excessOf,
+  excessOverBudgets,
   hasMoreBad,
   isClearlyMissed,
   isMissed,
@@ -119,6 +120,17 @@ export function repairedSlo(
     return !one.judgesModel && isMissed(one, old) && hasMoreBad(old, outcomesIn(one, tested));
   });
   return slo && findingOf(slo, outcomesIn(slo, control), outcomesIn(slo, tested));
+}
+
+/** A node that has just recovered is compared with its time since then. Otherwise its recovery would count as a trial's effect. */
+export function sinceRecovery(slos: readonly Slo[], before: readonly Reading[]): readonly Reading[] {
+  const outdated = byNode(before).flatMap((own) => {
+    const lastBad = own.slice(0, -LAST_WINDOWS).findLastIndex((one) => excessOverBudgets(slos, [one]) > 0);
+    const [earlier, last] = [own.slice(0, lastBad + 1), own.slice(-LAST_WINDOWS)];
+    const isHealthy = slos.every((slo) => slo.judgesModel || !isMissed(slo, outcomesIn(slo, last)));
+    return isHealthy && repairedSlo(slos, last, earlier) !== undefined ? earlier : [];
+  });
+  return before.filter((one) => !outdated.includes(one));
 }
 
 /**

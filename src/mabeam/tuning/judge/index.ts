@@ -21,7 +21,7 @@ export {
   shownRounds,
   UNDECIDED,
 } from "./evidence.ts";
-export { harmedSlo } from "./guards.ts";
+export { harmedSlo, sinceRecovery } from "./guards.ts";
 export { judgeHoldback } from "./holdback.ts";
 export { judgeProbation } from "./probation.ts";
 export { isCure, judgeWide } from "./rescue.ts";

@@ -3,7 +3,7 @@
 import { createPrng } from "#beam/base/index.ts";
 import type { Context } from "#beam/kernel/index.ts";
 import { shuffledIndices } from "#beam/numeric/index.ts";
-import { mainGoalOf } from "../judge/index.ts";
+import { mainGoalOf, sinceRecovery } from "../judge/index.ts";
 import { leaseSize, ROUND_US } from "../log/index.ts";
 import { byNode, logGain, newest, ranOn, readingOf, sampleIn, typicalLevel } from "../measure/index.ts";
 import {
@@ -284,7 +284,7 @@ function launch(ctx: Context, loop: Loop, situation: TrialSituation): TuningComm
     trial: number,
     leased: order.slice(at * size, (at + 1) * size).toSorted((a, b) => a - b),
   }));
-  return { kind: "launch", trials, before, nodes };
+  return { kind: "launch", trials, before: sinceRecovery(loop.slos, before), nodes };
 }
 
 /** A probation or a holdback is never given up: without requests it waits for them. */
