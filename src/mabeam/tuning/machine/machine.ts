@@ -112,7 +112,7 @@ function applyEntry(draft: Draft, { command, canWait }: AppliedEntry, inner: Inn
   const open = openIn(command);
   if (open !== undefined) return applyOpen(draft, open, inner, canWait === true);
   const { kind, commands } = (command ?? {}) as { readonly kind?: Term; readonly commands?: Term };
-  if (kind === "freeze") keepControlledValue(draft, command as { readonly variable?: Term }, inner);
+  if (kind === "freeze") keepControlledValue(draft, command, inner);
   if (kind !== "batch" || !Array.isArray(commands)) return inner(command);
   return inner({ kind, commands: commands.map((one) => withProbation(draft, one)) });
 }
@@ -168,9 +168,10 @@ function applyFastLoop(draft: Draft, command: TuningCommand): void {
 }
 
 /** A variable is frozen at the value that is in force, also if that is the controller's. */
-function keepControlledValue(draft: Draft, { variable }: { readonly variable?: Term }, inner: Inner): void {
+function keepControlledValue(draft: Draft, command: Term, inner: Inner): void {
+  const { variable, isFrozen } = command as { readonly variable?: Term; readonly isFrozen?: Term };
   const value = controlledValues(draft.state[TUNING])[String(variable)];
-  if (value !== undefined) writeWithoutVote(draft, String(variable), value, inner);
+  if (isFrozen === true && value !== undefined) writeWithoutVote(draft, String(variable), value, inner);
 }
 
 function applyOpen(draft: Draft, command: OpenCommand, inner: Inner, canWait: boolean): Term {
