@@ -155,7 +155,10 @@ test.each([
 ])("a run opened in edition %j is saved and shared without it", async (edition, note) => {
   const { host } = openHost((options) => new RunHost(options));
   const { client } = await started(fakeWorker({ open: (request) => host.open(request) }));
-  const settings = { parameters: { edition, nodes: 1 }, defects: ["auction_ignores_budget"] };
+  const settings = {
+    parameters: { edition, nodes: 1 },
+    defects: ["auction_ignores_budget", "tuning_forgets_cures"],
+  };
   const reply = await client.open({ ...OPEN, scenario: "platform", ...settings });
   expect(reply.value.note).toEqual(note);
   expect(client.settings().parameters).toEqual({ nodes: 1 });

@@ -60,6 +60,7 @@ const BUGS: readonly Omit<SeededBug, "scenario">[] = [
     checker: "interests_restore_limit",
     parameters: { maxBatchSize: 1 },
     plan: proposing("inference_batch_size = 8"),
+    seed: 4,
   },
   {
     id: "interests_count_heads",

@@ -64,8 +64,10 @@ const OF_LIVE_VARIABLES: readonly SeededBug[] = [
     invariant: "Failed values",
     checker: "tuning_avoids_failures",
     scenario: "platform",
-    parameters: { ...SERVING, maxBatchSize: 32, latencyObjectiveMs: 400 },
-    plan: ["at 10 s: heal every link"],
+    // With such a wait, even the smallest step to a larger batch misses the objective.
+    parameters: { ...UNBATCHED, batchWaitMs: 200, latencyObjectiveMs: 100, requestsPerSecond: 0 },
+    plan: ["at 10 s: generate 24 inference requests per second", "at 20 s: heal every link"],
+    seed: LIGHT_SEED,
   },
   {
     id: "tuning_forgets_good_values",
@@ -110,8 +112,9 @@ const OF_LIVE_VARIABLES: readonly SeededBug[] = [
     invariant: "Winning cures",
     checker: "tuning_keeps_cure",
     scenario: "platform",
-    parameters: UNBATCHED,
-    plan: ["at 10 s: generate 200 inference requests per second", "at 14 s: heal every link"],
+    // The winners of a wide trial keep their nodes until the vote, so no further trial could start. Two nodes have no wide trial.
+    parameters: { ...UNBATCHED, nodes: 2, requestsPerSecond: 20 },
+    plan: ["at 10 s: generate 120 inference requests per second", "at 18 s: heal every link"],
     seed: 2,
   },
   {

@@ -191,6 +191,7 @@ describe("a stored link", () => {
     ["set=edition:2", GONE, /^info: edition=2 is ignored$/],
     ["v=4&do=1.5:kill:n1.30", {}, /^info: .*names a pid.*<n1\.30> at 1\.5 s/],
     ["v=6&plant=auction_ignores_budget", {}, /^info: .*earlier version.*without auction_ignores_budget/],
+    ["v=6&plant=tuning_forgets_cures", {}, /^info: .*earlier version.*without tuning_forgets_cures/],
   ])("gets one note: %s", async (fields, replies, note) => {
     expect(await noticesOf(`#/run/platform?${fields}`, replies)).toEqual([expect.stringMatching(note)]);
   });
