@@ -1,17 +1,17 @@
 import { expect, test } from "vitest";
 import { ANSWERED, STUDY } from "../testkit/index.ts";
-import { lacksMargin, mayBreak, mayHarmSlo } from "./guards.ts";
+import { lacksMargin, mayBreak, mayHarmSlo, mayRepairConstraint } from "./guards.ts";
 
 const counted = (bad, all) => [{ outcomes: { answered: { bad, good: all - bad } } }];
 
 test.each([
-  ["one bad event of few", [1, 250], 0, [], false, true],
-  ["the same at the last look", [1, 250], 0, [], true, false],
-  ["the usual share", [9, 1_000], 8, [], false, false],
-  ["the same near a failure, even at the last look", [9, 1_000], 8, ["answered"], true, true],
-  ["the same while the reference misses the SLO", [9, 1_000], 50, ["answered"], false, false],
-])("the margin of a budget of 1%% with %s", (_what, own, usual, atRisk, isLast, isLacking) => {
-  expect(lacksMargin([ANSWERED], counted(...own), counted(usual, 1_000), { atRisk, isLast })).toBe(isLacking);
+  ["one bad event of few", [1, 250], 0, false, true],
+  ["the same at the last look", [1, 250], 0, true, false],
+  ["most of the budget at the last look", [9, 1_000], 2, true, true],
+  ["the usual share", [9, 1_000], 8, false, false],
+  ["a reference that misses the SLO", [30, 1_000], 11, false, false],
+])("the margin of a budget of 1%% with %s", (_what, own, usual, isLast, isLacking) => {
+  expect(lacksMargin([ANSWERED], counted(...own), counted(usual, 1_000), isLast)).toBe(isLacking);
 });
 
 test.each([
@@ -30,3 +30,15 @@ test.each([
   const effect = { gain: -0.5, error: 0.2, control: sample(0.05), trial: sample(mean) };
   expect(mayBreak(STUDY.constraints[0], effect)).toBe(may);
 });
+
+test.each([
+  [[], false],
+  [["stale"], true],
+])(
+  "a breach that is too slight for one trial, with %j known as broken, may be repaired: %s",
+  (breached, may) => {
+    const sample = (level) => ({ count: 9, mean: level, squares: 0.0072 });
+    const effect = { control: sample(0.105), trial: sample(0.05) };
+    expect(mayRepairConstraint(STUDY.constraints[0], effect, breached)).toBe(may);
+  },
+);

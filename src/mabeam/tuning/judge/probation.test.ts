@@ -41,10 +41,10 @@ test.each([
     { verdict: "suspect" },
   ],
   [
-    "does not hold harm that is still arriving against a return",
+    "does not hold harm that is still arriving against values that all nodes have tried",
     100,
     OVERLOAD,
-    "return",
+    "tried_on_all",
     { verdict: "harmless" },
   ],
   ["cannot pass an untried change without a past", { ended: 0 }, 100, "untried", { verdict: "suspect" }],

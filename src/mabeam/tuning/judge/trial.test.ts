@@ -1,8 +1,7 @@
-import { describe, expect, test } from "vitest";
-import { ANSWERED, caseOf, firstVerdict, roundsOf, STUDY, windowsOf } from "../testkit/index.ts";
+import { expect, test } from "vitest";
+import { ANSWERED, caseOf, firstVerdict, roundsOf, STUDY } from "../testkit/index.ts";
 import { judgeAftermath } from "./aftermath.ts";
-import { sinceRecovery } from "./guards.ts";
-import { isCure, judgeReturn, judgeWide } from "./rescue.ts";
+import { isCure, judgeWide } from "./rescue.ts";
 import { judgeTrial } from "./trial.ts";
 
 const TAIL = { ms: 240, slow: 4, longestMs: 2_000 };
@@ -101,48 +100,6 @@ test.each([
   ],
 ])("%s", (_what, before, course, expected) => {
   expect(firstVerdict((rounds) => judgeTrial(caseOf(before, rounds, course), true))).toMatchObject(expected);
-});
-
-const JUDGES = [
-  ["search", (given) => judgeTrial(given, true)],
-  ["wide trial", (given) => judgeWide(given, STUDY, false)],
-  ["return", (given) => judgeReturn(given, STUDY, { patienceUs: 0 })],
-];
-const [O, MILD, STRAY] = [OVERLOAD, { ms: 100, bad: 10 }, { ms: 100, bad: 1 }];
-
-describe.each(JUDGES)("in a %s", (_what, judge) => {
-  /** The five nodes' levels: at first, in the last so many windows before the trial, and during it. */
-  function verdictAfter(first, windows, last, during) {
-    const past = [...windowsOf(8, first).slice(0, -5 * windows), ...windowsOf(8, last).slice(-5 * windows)];
-    const before = sinceRecovery([ANSWERED], past);
-    const course = () => [during.slice(0, 2), during.slice(2)];
-    return firstVerdict((rounds) => judge(caseOf(first, rounds, course, { before })));
-  }
-
-  test.each([
-    ["both nodes have recovered", [100, 100, O, O, O]],
-    ["one node has recovered", [100, O, O, O, O]],
-    ["they have recovered but for a stray failure", [STRAY, STRAY, O, O, O]],
-  ])("a value that changes nothing does not win if %s", (_how, last) => {
-    for (const windows of [2, 4, 7]) expect(verdictAfter(O, windows, last, last).verdict).not.toBe("better");
-  });
-
-  test("recovered nodes that are a little faster than the others make no winner", () => {
-    const levels = [95, 95, 100, 100, 100];
-    expect(verdictAfter([O, O, 100, 100, 100], 6, levels, levels).verdict).not.toBe("better");
-  });
-
-  test("a recovery of all nodes makes no loser", () => {
-    const levels = [100, 100, 100, 100, 100];
-    expect(verdictAfter(O, 4, levels, levels).verdict).toBe("no_gain");
-  });
-
-  test.each([
-    ["had only improved", [MILD, MILD, O, O, O]],
-    ["had not both recovered", [100, O, O, O, O]],
-  ])("a cure wins on nodes that %s", (_how, last) => {
-    expect(verdictAfter(O, 4, last, [100, 100, O, O, O])).toMatchObject({ verdict: "better", ...slo(false) });
-  });
 });
 
 /** All nodes are twice as slow in the first two seconds, under this load. The candidate is a little slower than that. */
@@ -307,49 +264,6 @@ test("of several candidates, a cure ends the others, and a partial repair waits 
 });
 
 test.each([
-  [
-    "is made without proof after a recent change",
-    OVERLOAD,
-    () => [{ ms: 550, bad: 40 }, OVERLOAD],
-    { isLikelyCause: true },
-    { verdict: "harmless", rounds: 4 },
-  ],
-  [
-    "is not made if a surge hits the good values harder",
-    OVERLOAD,
-    () => [{ ms: 550, bad: 40 }, OVERLOAD],
-    { isLikelyCause: true, followsLoad: true },
-    { verdict: "harmful" },
-  ],
-  [
-    "wins if it cures the only node that failed",
-    [{ ms: 20, bad: 8 }, 20, 20, 20, 20],
-    () => [100, 20],
-    {},
-    { verdict: "better", finding: { kind: "slo", old: 0.2, next: 0 } },
-  ],
-  [
-    "does not win if it only moves the failures to other nodes",
-    [{ ms: 20, bad: 8 }, 20, 20, 20, 20],
-    () => [100, { ms: 20, bad: 16 }],
-    {},
-    { verdict: expect.not.stringMatching("better") },
-  ],
-  ["needs proof after an old change", OVERLOAD, () => [OVERLOAD, OVERLOAD], {}, { verdict: "no_gain" }],
-  [
-    "outlasts a loss at first, and learns the delay",
-    200,
-    (at) => [at < 16 ? 240 : 100, 200],
-    {},
-    { verdict: "better", settleUs: expect.any(Number) },
-  ],
-])("a return to good values %s", (_what, before, course, patience, expected) => {
-  const judgeAt = (rounds) =>
-    judgeReturn(caseOf(before, rounds, course), STUDY, { patienceUs: 10_000_000, ...patience });
-  expect(firstVerdict(judgeAt)).toMatchObject(expected);
-});
-
-test.each([
   ["wins, although outliers on both sides blur the mean", 500, true],
   ["does not win if its own outliers cost more than it gains", 900, false],
 ])("a candidate that is faster in the typical window %s", (_what, outlier, wins) => {
@@ -373,24 +287,13 @@ test("one of several candidates is not blamed for the backlog of its first windo
 });
 
 test.each([
-  ["no bad event", 0, [], 5],
-  ["a few bad events within the budget", 2, [], 9],
-  ["none, but towards a value that has missed a tight SLO", 0, ["answered"], 13],
-])("a gain with %s", (_what, bad, slosAtRisk, expected) => {
+  ["no bad event", 0, 5],
+  ["a few bad events within the budget", 2, 9],
+])("a gain with %s", (_what, bad, expected) => {
   const course = (at) => [[{ ms: 80, bad: at === 2 ? bad : 0 }, 80], 100];
   const slos = [{ ...ANSWERED, budget: bad > 0 ? 0.009 : 0.002_5 }];
-  const judgeAt = (rounds) => judgeTrial(caseOf(100, rounds, course, { slos, slosAtRisk }), true);
+  const judgeAt = (rounds) => judgeTrial(caseOf(100, rounds, course, { slos }), true);
   expect(firstVerdict(judgeAt)).toMatchObject({ verdict: "better", rounds: expected });
-});
-
-test("a clean candidate near a failure wins at the last look, although its budget is too small to prove", () => {
-  const fields = { slos: [{ ...ANSWERED, budget: 0.000_1 }], slosAtRisk: ["answered"], roundsLeft: 0 };
-  expect(
-    judgeTrial(
-      caseOf(100, 6, () => [80, 100], fields),
-      true,
-    ).verdict,
-  ).toBe("better");
 });
 
 test.each([

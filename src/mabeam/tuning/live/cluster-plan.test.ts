@@ -45,12 +45,6 @@ test.each([
   ["an old rise explains nothing", { rise: { from: 40, atUs: 10 * S } }, [FAILED], "rest"],
   ["one that lasts is tried on all nodes", { missedUs: 80 * S }, [FAILED], { size: 40 }],
   [
-    "good values come first",
-    { missedUs: 80 * S, goods: [{ values: { size: 90 }, missed: [] }] },
-    [FAILED],
-    { size: 90 },
-  ],
-  [
     "an unconfirmed cure is repeated at once",
     {},
     [{ ...FAILED, isClusterWide: true, finding: { kind: "unconfirmed" } }],

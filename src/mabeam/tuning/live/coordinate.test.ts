@@ -34,29 +34,6 @@ test("the windows of another study's trial are no part of a node's past", () => 
   expect(launch.before.map(({ node }) => node)).toEqual([0, 2]);
 });
 
-test.each([0, 1, 2])("node %i gets the lease if it alone has failed on a larger step", (weak) => {
-  const window = {
-    startUs: 9_500_000,
-    endUs: 10_000_000,
-    point: { size: 8, pool: 1 },
-    changedUs: {},
-    values: { ms: 100 },
-  };
-  const heard = [0, 1, 2].map((node) => ({ node, windows: [window] }));
-  const changes = [{ variable: "size", baseValue: 8, value: 12 }];
-  const trial = { number: 1, study: "size", purpose: "vote", startedUs: null, leased: [], changes };
-  const memory = {
-    ...newMemory({ size: 8 }),
-    failures: [{ from: { size: 8 }, values: { size: 16 }, node: weak }],
-  };
-  const view = {
-    variables: { size: SIZE, pool: POOL },
-    [TUNING]: { ...NO_TUNING, studies: { size: { memory } } },
-  };
-  const ctx = { systemTimeUs: () => 10_000_000, draw: () => 1, hasDefect: () => false };
-  expect(stepTrial(ctx, LOOP, { view, trial, heard, waitedUs: 0 }).trials[0].leased).toEqual([weak]);
-});
-
 const MEETS = { size: 8, changedUs: 0, good: 40, bad: 0 };
 const BACK_FROM_TRIAL = { size: 8, changedUs: 9_400_000, good: 10, bad: 30 };
 
@@ -88,27 +65,11 @@ test.each([
     const view = { variables: { size: SIZE }, [TUNING]: { ...NO_TUNING, trials: [trial], studies } };
     const slos = [ANSWERED, { ...ANSWERED, id: "fresh" }];
     const loop = { ...LOOP, nodes: 3, studies: [{ ...LOOP.studies[0], settleUs }], slos };
-    const ctx = { systemTimeUs: () => 10_000_000, draw: () => 1, hasDefect: () => false };
+    const ctx = { systemTimeUs: () => 10_000_000, draw: () => 1, code: new Map(), hasDefect: () => false };
     const command = stepTrial(ctx, loop, { view, trial, heard, waitedUs: 0 });
     expect(command?.kind).toBe(starts ? "launch" : undefined);
   },
 );
-
-test("a return to the good values starts before the nodes of earlier trials have settled", () => {
-  const heard = [0, 7_000_000, 7_000_000].map((size, node) => ({
-    node,
-    windows: [{ startUs: 9_500_000, endUs: 10_000_000, point: { size: 8 }, changedUs: { size }, values: {} }],
-  }));
-  const changes = [{ variable: "size", baseValue: 8, value: 4 }];
-  const trial = { number: 1, study: "size", purpose: "search", startedUs: null, leased: [], changes };
-  const memory = { ...newMemory({ size: 8 }), settleUs: 9_000_000 };
-  const studies = { size: { ...studyOf(NO_TUNING, "size"), memory } };
-  const view = { variables: { size: SIZE }, [TUNING]: { ...NO_TUNING, studies } };
-  const ctx = { systemTimeUs: () => 10_000_000, draw: () => 1, hasDefect: () => false };
-  const situation = { view, trial: { ...trial, patienceUs: 9_000_000 }, heard, waitedUs: 0 };
-  const loop = { ...LOOP, nodes: 3, studies: [LOOP.studies[0]] };
-  expect(stepTrial(ctx, loop, situation)?.kind).toBe("launch");
-});
 
 test("a node that has just recovered keeps only its windows since then", () => {
   const heard = [0, 1, 2].map((node) => ({

@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
 import { newMemory } from "../memory/index.ts";
 import { NO_INTEREST_STATE, NO_TUNING, TUNING } from "../model/index.ts";
-import { LATENCY, STUDY } from "../testkit/index.ts";
+import { ANSWERED, LATENCY, STUDY } from "../testkit/index.ts";
 import { landscapeAround } from "./landscape.ts";
 import { planLive } from "./plan.ts";
-import { sceneFor, sceneOf } from "./scene.ts";
+import { sceneOf } from "./scene.ts";
 
 const S = 1_000_000;
 const spec = { name: "size", type: "integer", initial: 50, min: 0, max: 100 };
@@ -19,11 +19,11 @@ const trialOf = (value, fields = {}) => ({
   ...fields,
 });
 
-/** An agent's view at 30 s, with an agreed size of 50. */
-function samplerOf({ trials = [], observations = [], ...remembered }) {
+/** An agent's view at 30 s, with an agreed size of 50. Without an SLO, its steps may be large. */
+function samplerOf({ trials = [], observations = [], slos = [], ...remembered }) {
   const memory = { ...newMemory({ size: 50 }), baseline: lossOf(100), load: 80, ...remembered };
   return {
-    loop: { nodes: 5, interests: [], studies: [study] },
+    loop: { nodes: 5, interests: [], studies: [study], slos },
     sampling: { nowUs: 30 * S },
     view: {
       variables: { size: { spec, value: 50, isFrozen: false } },
@@ -42,20 +42,61 @@ const landscapeOf = (known, speaker) =>
 
 const MILD = { slos: ["answered"], isSevere: false };
 const ROLLBACK = { kind: "rollback", from: { size: 50 }, values: { size: 90 }, load: 80, atUs: 20 * S };
-const RECOVERING = {
-  ...{ misses: { ...MILD, isSevere: true }, missedUs: 15 * S, changedUs: 20 * S, failures: [ROLLBACK] },
-  regression: { isReturning: true, targets: [{ size: 50 }] },
+
+const OUTAGE = {
+  misses: { ...MILD, isSevere: true },
+  missedUs: 15 * S,
+  changedUs: 20 * S,
+  failures: [ROLLBACK],
 };
 
 test.each([
-  ["gets a wide trial away from the failed value", {}, [20, 40, 0]],
-  ["first waits for the rollback to show", { settleUs: 8 * S }, []],
-  ["gets no second wide trial", { trials: [trialOf(20, { isWide: true, endedUs: 27 * S })] }, []],
-  ["gets none if it is mild", { misses: MILD }, []],
-  ["gets none after a later return", { failures: [{ ...ROLLBACK, atUs: 5 * S }] }, []],
-  ["gets none with a shared resource", { trials: [trialOf(90, { finding: { kind: "spillover" } })] }, []],
+  ["gets a wide trial short of the failed value", {}, [80, 20, 40, 60]],
+  ["first gets time to pass after an undo", { waitUntilUs: 32 * S }, []],
+  ["gets one candidate if it is mild", { misses: MILD }, [25]],
+  ["gets one with a shared resource", { trials: [trialOf(90, { finding: { kind: "spillover" } })] }, [25]],
 ])("an outage that outlasts a rollback %s", (_what, known, sizes) => {
-  expect(plannedSizes({ ...RECOVERING, ...known })).toEqual(sizes);
+  expect(plannedSizes({ ...OUTAGE, ...known })).toEqual(sizes);
+});
+
+test.each([
+  ["goes on while it has cost less than tuning has saved", { balance: 0 }, true],
+  ["stops when it has cost more", { balance: -1 }, false],
+  ["still repairs a miss then", { balance: -1, misses: MILD }, true],
+  ["pauses after an undo", { holdUntilUs: 31 * S }, false],
+  ["does not pause in an outage", { holdUntilUs: 31 * S, misses: OUTAGE.misses }, true],
+])("the search %s", (_what, known, isOn) => {
+  expect(plannedSizes(known).length > 0).toBe(isOn);
+});
+
+const leftAt = (size, atS) => ({ earlier: [{ values: { size }, leftUs: atS * S, isFirm: false }] });
+
+test.each([
+  ["near the agreed value", {}, [40, 60]],
+  ["near the value before a recent change", leftAt(40, 15), [30, 40]],
+  ["near the agreed value once that has lasted 20 s", leftAt(40, 5), [40, 60]],
+  [
+    "also near a value without any effect",
+    { observations: [seen(63, 100, { verdict: "no_gain" })] },
+    [40, 60, 70],
+  ],
+  ["also up to a value that was undone as a precaution", { withdrawn: { size: 70 } }, [40, 60, 70]],
+  ["anywhere while an SLO is missed", { misses: MILD }, [10, 30, 40, 60, 70, 90]],
+  ["anywhere while a constraint is broken", { breached: ["stale"] }, [10, 30, 40, 60, 70, 90]],
+  [
+    "anywhere for an interest past its limit",
+    {},
+    [10, 30, 40, 60, 70, 90],
+    { ...SPEAKER, isPastLimit: true },
+  ],
+  ["anywhere if no SLO counts requests", { slos: [] }, [10, 30, 40, 60, 70, 90]],
+])("a candidate may lie %s", (_what, known, sizes, speaker = undefined) => {
+  const { isOpen } = landscapeOf({ slos: [ANSWERED], ...known }, speaker);
+  expect([10, 30, 40, 60, 70, 90].filter((size) => isOpen({ size }))).toEqual(sizes);
+});
+
+test("the first step for a gain is a small one where an SLO counts requests", () => {
+  expect([[ANSWERED], []].flatMap((slos) => plannedSizes({ slos }))).toEqual([63, 75]);
 });
 
 test.each([
@@ -74,27 +115,6 @@ test.each([
 ])("an interest's winner that was not agreed %s", (_what, point, trials, sizes) => {
   const observations = [seen(50, 100), { ...point, verdict: "better" }];
   expect(landscapeOf({ observations, trials }, SPEAKER).retries.map(({ size }) => size)).toEqual(sizes);
-});
-
-const LOST = trialOf(90, {
-  interest: "speed",
-  verdict: "worse",
-  effects: { speed: { gain: -0.5, error: 0.01 } },
-});
-const HARMED = { ...LOST, verdict: "harmful" };
-
-test.each([
-  ["at peak load avoids the way that has harmed it", 80, LOST, SPEAKER, [40], true],
-  ["at peak load stops after a harmful candidate", 80, HARMED, SPEAKER, [], true],
-  ["past its limit goes on at peak load", 80, HARMED, { ...SPEAKER, isPastLimit: true }, [40, 60], true],
-  ["above the load of a cure avoids the way that has harmed it", 40, LOST, SPEAKER, [40], true],
-  ["under a lower load goes on in full steps", 800, HARMED, SPEAKER, [40, 60], false],
-])("an interest %s", (_what, load, trial, speaker, sizes, hasHalfSteps) => {
-  const { isOpen, isCautious } = landscapeOf(
-    { cures: [{ load, values: { size: 50 } }], trials: [trial] },
-    speaker,
-  );
-  expect([[40, 60].filter((size) => isOpen({ size })), isCautious]).toEqual([sizes, hasHalfSteps]);
 });
 
 test.each([
@@ -128,19 +148,6 @@ test.each([
   const winner = trialOf(70, { number: 1, verdict: "better", startedUs: 27 * S, finding });
   const sampler = samplerOf({ trials: [winner], observations: [seen(50, 100), seen(70, 60)] });
   expect(planLive(sampler, study, [winner])).toHaveProperty(step);
-});
-
-test("a guest keeps the gain that an earlier visit to the load has shown, against today's level", () => {
-  const measured = (size, epoch, current, candidate) =>
-    trialOf(size, { number: epoch, epoch, from: { size: 50 }, effects: { cost: { current, candidate } } });
-  const sampler = samplerOf({
-    trials: [measured(70, 0, 20, 10), measured(30, 1, 8, 9)],
-    observations: [50, 70, 30].map((size) => seen(size, 100)),
-  });
-  const guest = { id: "cost", goal: { ...LATENCY, key: "cost" }, studies: [], limit: null };
-  expect(sceneFor(guest, sceneOf(sampler, study)).observations.map(({ loss }) => loss.mean)).toEqual([
-    8, 4, 9,
-  ]);
 });
 
 const SPEED = { id: "speed", goal: LATENCY, limit: null, share: 1, studies: ["size"] };
@@ -310,7 +317,6 @@ const OVERLOAD = {
   ...{ missedUs: 25 * S, rise: { from: 20, atUs: 25 * S } },
 };
 const BOTH = { size: 50, wait: 50 };
-const RETURNED = { regression: { isReturning: true, targets: [BOTH] } };
 const waveOf = (variable, endedUs = 28 * S) =>
   trialOf(20, {
     isWide: true,
@@ -324,23 +330,9 @@ const waveOf = (variable, endedUs = 28 * S) =>
 test.each([
   ["begins with the first variable", {}, "size"],
   ["goes on with the next variable", { trials: [waveOf("size")] }, "wait"],
-  ["does not take a return for a wave", { trials: [{ ...waveOf("size"), patienceUs: S }] }, "size"],
-  [
-    "comes before trials on all nodes",
-    { ...RETURNED, trials: [waveOf("size"), { ...waveOf("wait"), patienceUs: S, endedInOutage: true }] },
-    "wait",
-  ],
+  ["comes before trials on all nodes", { trials: [{ ...waveOf("size"), endedInOutage: true }] }, "wait"],
   ["ignores the waves of an earlier miss", { trials: [waveOf("size", 10 * S)] }, "size"],
-  ["goes on after a return that has left an overload", { ...RETURNED, trials: [waveOf("size")] }, "wait"],
-  [
-    "waits for a return if the load has not risen",
-    { ...RETURNED, rise: undefined, trials: [waveOf("size")] },
-  ],
-  [
-    "waits for a return once each variable has had a wave",
-    { ...RETURNED, trials: [waveOf("size"), waveOf("wait")] },
-  ],
-])("a rescue %s", (_what, known, variable = undefined) => {
+])("a rescue %s", (_what, known, variable) => {
   const wait = { ...spec, name: "wait" };
   const sampler = samplerOf({ ...OVERLOAD, values: BOTH, ...known });
   sampler.view.variables.wait = { spec: wait, value: 50, isFrozen: false };

@@ -50,12 +50,6 @@ function assessed(draft, development, misses) {
   return draft.state[TUNING];
 }
 
-test("in a surge, the good values are tried again even if they take an interest near its limit", () => {
-  const effects = { cost: { gain: -0.5, error: 0.01, current: 95 } };
-  const { studies } = assessed(draftOf({}, [{ ...TRIAL, verdict: "worse", effects }]), "load", MISSED);
-  expect(studies.size.memory.regression?.targets).toEqual([{ size: 2 }]);
-});
-
 test("a repair is not tried once the miss is over, whether it was asked for before or after that", () => {
   const draft = draftOf({ misses: MISSED });
   const ask = () => {
@@ -121,4 +115,14 @@ test.each([
   draft.loop = { ...draft.loop, studies: [{ ...draft.loop.studies[0], load }] };
   const { trials } = assessed(draft, "load", { ...MISSED, slos: [] });
   expect(trials.filter((one) => one.purpose !== "search").map(({ verdict }) => verdict)).toEqual(verdicts);
+});
+
+test.each([
+  ["while the controller holds a value", { control: { variable: "size", value: 16 } }, {}],
+  ["while an outage is given time to pass", {}, { waitUntilUs: 12_000_000 }],
+])("no trial is opened %s", (_what, fields, remembered) => {
+  const draft = draftOf({ misses: MISSED, ...remembered });
+  Object.assign(draft.state[TUNING].studies.size, fields);
+  openSearch(draft, { by: "agent_01", changes: SMALLER, epoch: 0 });
+  expect(draft.state[TUNING].trials).toEqual([]);
 });

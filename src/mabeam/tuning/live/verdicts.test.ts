@@ -1,4 +1,5 @@
-import { expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
+import { sinceRecovery } from "../judge/index.ts";
 import { newMemory } from "../memory/index.ts";
 import { NO_TUNING, TUNING } from "../model/index.ts";
 import { ANSWERED, firstVerdict, LATENCY, roundsOf, STUDY, windowsOf } from "../testkit/index.ts";
@@ -75,7 +76,9 @@ test.each([
     { ...trialOf(2, 16), proposal: "p", purpose: "probation", pooled: { gain: -0.2 } },
   ];
   expect(
-    verdictOn({ purpose: "holdback", proposal: "p" }, [200, 200, 100], trials, { missedUs: 10_000_000 }),
+    verdictOn({ purpose: "holdback", proposal: "p", study: "size" }, [200, 200, 100], trials, {
+      missedUs: 10_000_000,
+    }),
   ).toBe(expected);
 });
 
@@ -91,17 +94,14 @@ test.each([
   expect(verdictOn({ purpose: "holdback", proposal: "p" }, [200, 200, 100], trials, {}, run)).toBe(expected);
 });
 
-const RETURNED = { regression: { isReturning: true, targets: [{ size: 4 }] } };
+const OVERLOAD = { ms: 500, bad: 30 };
 
 test.each([
-  ["a faster candidate wins", {}, 30, "better"],
-  ["a faster candidate does not win while harm may be fading", RETURNED, 30, "not_sure"],
-  ["a repair wins while harm may be fading", RETURNED, 0, "better"],
-])("in a wide trial, %s", (_what, memory, bad, expected) => {
-  const overload = { ms: 500, bad: 30 };
-  expect(
-    verdictOn({ purpose: "search", isWide: true }, [overload, { ms: 200, bad }, overload], [], memory),
-  ).toBe(expected);
+  ["a faster candidate", 30],
+  ["a repair", 0],
+])("in a wide trial, %s wins", (_what, bad) => {
+  const levels = [OVERLOAD, { ms: 200, bad }, OVERLOAD];
+  expect(verdictOn({ purpose: "search", isWide: true }, levels, [], {})).toBe("better");
 });
 
 test.each([
@@ -116,31 +116,64 @@ test.each([
   expect(verdictOn(search, [100, 99, 100], trials.slice(-count), {})).toBe(expected);
 });
 
-test.each([
-  [[], 8, "harmless"],
-  [[{ load: 80, values: { size: 4 } }], 8, "harmful"],
-  [[{ load: 80, values: { size: 4 } }], 80, "harmless"],
-])(
-  "with the cures %j, a return to the values of a load of %i that deepens the miss is %s",
-  (cures, load, expected) => {
-    const levels = [5, 30, 5].map((bad) => ({ ms: 100, bad }));
-    const remembered = {
-      cures,
-      goods: [{ values: { size: 16 }, load, missed: [] }],
-      load: 80,
-      regression: { isRecent: true, targets: [{ size: 16 }] },
+describe.each([
+  ["search", {}],
+  ["wide trial", { isWide: true }],
+])("in a %s", (_what, fields) => {
+  /** The five nodes' levels: at first, in the last so many windows before the trial, during it, and after its lease. */
+  function verdictAfter(first, windows, last, during, after = during) {
+    const past = [...windowsOf(8, first).slice(0, -5 * windows), ...windowsOf(8, last).slice(-5 * windows)];
+    const before = sinceRecovery([ANSWERED], past);
+    const roundsAt = (count, levels) => roundsOf(count, () => [levels.slice(0, 2), levels.slice(2)]);
+    const studies = { size: { memory: newMemory({ size: 4 }) } };
+    const state = { variables: { size: SIZE }, proposals: [], [TUNING]: { ...NO_TUNING, studies } };
+    const draft = { state, loop: { ...LOOP, interests: [], slos: [ANSWERED] }, hasDefect: () => false };
+    const judgeAt = (rounds, stop = null, later = 0) => {
+      const readings = { before, during: roundsAt(rounds, during), stop, after: roundsAt(later, after) };
+      const trial = { ...trialOf(3, 16), study: "size", purpose: "search", rounds, roundsMax: 30, readings };
+      return judge(draft, { ...trial, ...fields }, false);
     };
-    expect(verdictOn({ purpose: "search", patienceUs: 8_000_000 }, levels, [], remembered)).toBe(expected);
-  },
-);
+    const { rounds, isProvisional, ...stop } = firstVerdict(judgeAt);
+    return isProvisional ? firstVerdict((later) => judgeAt(rounds, stop, later)) : stop;
+  }
 
-test("a search towards a value that has missed an SLO is judged with that SLO at risk", () => {
-  const failures = [{ values: { size: 64 }, from: { size: 4 }, load: null, slos: ["answered"] }];
-  const studies = { size: { memory: { ...newMemory({ size: 4 }), failures } } };
-  const state = { variables: { size: SIZE }, [TUNING]: { ...NO_TUNING, studies } };
-  const given = caseOf(
-    { state, loop: LOOP, hasDefect: () => false },
-    { ...trialOf(2, 16), purpose: "search" },
-  );
-  expect(given.slosAtRisk).toEqual(["answered"]);
+  const [O, MILD, STRAY] = [OVERLOAD, { ms: 100, bad: 10 }, { ms: 100, bad: 1 }];
+
+  test.each([
+    ["both nodes have recovered", [100, 100, O, O, O]],
+    ["one node has recovered", [100, O, O, O, O]],
+    ["they have recovered but for a stray failure", [STRAY, STRAY, O, O, O]],
+  ])("a value that changes nothing does not win if %s", (_how, last) => {
+    for (const windows of [2, 4, 7])
+      expect(verdictAfter(O, windows, last, last)).not.toMatchObject({ verdict: "better" });
+  });
+
+  test("a recovery that begins with the trial and outlasts it gets no credit", () => {
+    expect(verdictAfter(O, 4, O, [100, 100, O, O, O])).toMatchObject({
+      verdict: "conditions_changed",
+      finding: { kind: "recovered_anyway" },
+    });
+  });
+
+  test("recovered nodes that are a little faster than the others make no winner", () => {
+    for (const ms of [95, 99]) {
+      const levels = [ms, ms, 100, 100, 100];
+      expect(verdictAfter([O, O, 100, 100, 100], 6, levels, levels).verdict).not.toBe("better");
+    }
+  });
+
+  test("a recovery of all nodes makes no loser", () => {
+    const levels = [100, 100, 100, 100, 100];
+    expect(verdictAfter(O, 4, levels, levels).verdict).toBe("no_gain");
+  });
+
+  test.each([
+    ["had only improved", [MILD, MILD, O, O, O]],
+    ["had not both recovered", [100, O, O, O, O]],
+  ])("a cure wins on nodes that %s, if they relapse without it", (_how, last) => {
+    expect(verdictAfter(O, 4, last, [100, 100, O, O, O], last)).toMatchObject({
+      verdict: "better",
+      finding: { kind: "slo", isElsewhere: false },
+    });
+  });
 });

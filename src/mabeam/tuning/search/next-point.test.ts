@@ -25,6 +25,7 @@ function search(start, lossOf, fields = {}) {
         previous,
         retries: [],
         isCautious: false,
+        stepMax: 1,
       },
       probes: tried.filter((one) => one !== centre).map(probeOf),
       isOpen: (values) => !tried.some((one) => JSON.stringify(one) === JSON.stringify(values)),
@@ -74,12 +75,21 @@ test("a winner's move goes on in all of its variables", () => {
     dimensions: ["x", "y"].map(dimensionOf),
     centre: { x: 35, y: 65 },
     previous,
+    stepMax: 1,
     isOpen: () => true,
   };
   expect(furtherPoint({ ...landscape, probes: [{ values: previous, gain: -0.5, kind: "worse" }] })).toEqual({
     x: 60,
     y: 40,
   });
+});
+
+test("no step is longer than the limit, also on a plateau", () => {
+  expect(
+    search({ x: 50 }, () => 1, { stepMax: 0.1 })
+      .tried.slice(0, 4)
+      .map(({ x }) => x),
+  ).toEqual([60, 40, 70, 80]);
 });
 
 test("a rescue covers the range, the farthest values first", () => {
@@ -96,7 +106,7 @@ test.each([
   ["stays beside one whose gain was refused", { isRefused: true }, false],
 ])("a number without an effect %s", (_what, wall, isTried) => {
   const next = nextPoint({
-    ...{ dimensions: ["x", "y"].map(dimensionOf), centre: { x: 50, y: 50 }, retries: [] },
+    ...{ dimensions: ["x", "y"].map(dimensionOf), centre: { x: 50, y: 50 }, retries: [], stepMax: 1 },
     probes: [
       { values: { x: 75, y: 50 }, gain: 0.3, kind: "wall", ...wall },
       ...[25, 75].map((y) => ({ values: { x: 50, y }, gain: 0, kind: "flat" })),
@@ -112,7 +122,7 @@ test.each([
   ["walls", { gain: null, kind: "wall" }, 62],
 ])("a joint step between %s of single moves", (_what, single, x) => {
   const next = nextPoint({
-    ...{ dimensions: ["x", "y"].map(dimensionOf), centre: { x: 50, y: 50 }, retries: [] },
+    ...{ dimensions: ["x", "y"].map(dimensionOf), centre: { x: 50, y: 50 }, retries: [], stepMax: 1 },
     probes: [26, 74].flatMap((at) => [
       { values: { x: at, y: 50 }, ...single },
       { values: { x: 50, y: at }, gain: 0, kind: "flat" },

@@ -1,6 +1,7 @@
 /** Windows of five nodes for table tests, from short descriptions of each round. */
 
 import type { Case } from "../judge/index.ts";
+import type { AgedPulse } from "../measure/index.ts";
 import type { Goal, LiveStudy, Reading, Round, Slo } from "../model/index.ts";
 
 export const LATENCY = { key: "ms", statistic: "mean", isMaximized: false, limit: null } as Goal;
@@ -110,4 +111,17 @@ export function firstVerdict<J extends { readonly verdict: string | null }>(
     const judgement = judgeAt(rounds);
     if (judgement.verdict !== null || rounds === 30) return { ...judgement, rounds };
   }
+}
+
+/** One node's tenth of a second, where it differs from 10 requests that are answered in 20 ms. */
+type Beat = { arrived?: number; answered?: number; ms?: number; bad?: number };
+
+/** The pulses of five nodes in so many ticks. `beatAt` gets the age of a tick, which is 0 for the newest. */
+export function pulsesOf(ticks: number, beatAt: (age: number, node: number) => Beat): readonly AgedPulse[] {
+  return Array.from({ length: 5 * ticks }, (_, at) => {
+    const [age, node] = [ticks - 1 - Math.floor(at / 5), at % 5];
+    const { arrived = 10, answered = arrived, ms = 20, bad = 0 } = beatAt(age, node);
+    const outcomes = { answered: { good: answered - bad, bad } };
+    return { node, age, arrived, answered, waitedUs: 1_000 * ms * answered, outcomes };
+  });
 }

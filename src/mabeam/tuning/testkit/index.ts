@@ -1,4 +1,4 @@
-/** Made-up windows for the table tests of the tuning loop. */
+/** Made-up windows and pulses for the table tests of the tuning loop. */
 
-export { ANSWERED, caseOf, firstVerdict, LATENCY, roundsOf, STUDY, windowsOf } from "./cases.ts";
+export { ANSWERED, caseOf, firstVerdict, LATENCY, pulsesOf, roundsOf, STUDY, windowsOf } from "./cases.ts";
 export { contestOf, SPEED_WINS } from "./contests.ts";

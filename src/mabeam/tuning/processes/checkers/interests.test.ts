@@ -9,17 +9,15 @@ const trial = (number, value, rest) => ({
 
 /** The team has voted for x = 2, at a loss for the interest `cost`. */
 const LEFT = trial(2, 2, { vote: "accepted", from: { x: 1 }, effects: { cost: { gain: -1, error: 0 } } });
-const STUDY = { observations: [{ values: { x: 1 } }], memory: { values: { x: 2 }, misses: { slos: [] } } };
 
 test.each([
-  ["is allowed after a return to them", trial(3, 1, { patienceUs: 0 }), false],
-  ["is a violation if the return came before the vote", trial(1, 1, { patienceUs: 0 }), true],
-  ["is a violation after a return to other values", trial(3, 5, { patienceUs: 0 }), true],
-  ["is a violation after an ordinary trial of them", trial(3, 1), true],
-])("trying the values that the team has left %s", (_what, other, isViolation) => {
+  ["is a violation", [], true],
+  ["is allowed while an SLO is missed", ["answered"], false],
+])("trying the values that the team has left %s", (_what, slos, isViolation) => {
+  const study = { observations: [{ values: { x: 1 } }], memory: { values: { x: 2 }, misses: { slos } } };
   const before = {
     variables: { x: { version: 1 } },
-    [TUNING]: { trials: [LEFT, other], studies: { s: STUDY } },
+    [TUNING]: { trials: [LEFT, trial(3, 1)], studies: { s: study } },
   };
   expect(describeStepBack(trial(4, 1, { interest: "cost" }), { before }) !== undefined).toBe(isViolation);
 });
