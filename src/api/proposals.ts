@@ -9,8 +9,8 @@ import {
   localView,
   proposeAndAwait,
 } from "#mabeam/coordination/index.ts";
-import { decodedValue, isSearchOn, TEAM_TUNES } from "#mabeam/platform/index.ts";
-import { FEATURE_VARIABLES, isInRange } from "#mabeam/tuning/model/index.ts";
+import { decodedValue, TEAM_TUNES } from "#mabeam/platform/index.ts";
+import { FEATURE_VARIABLES, isInRange, isSearchOn } from "#mabeam/tuning/model/index.ts";
 import { changeOf, type VariableValue } from "#mabeam/variables/index.ts";
 import { refuseUnknown, wholeNumber } from "./arguments.ts";
 import { requireName, requirePlatform } from "./features/on-platform.ts";

@@ -120,7 +120,6 @@ export { MODELS, mergeModels, modelsOf } from "../agents/training.ts";
 export { CAST_VOTES, type CastVote } from "../agents/vote-record.ts";
 export { castDeferredVotes } from "../agents/votes.ts";
 export { votingPolicyModule } from "../agents/voting-policy.ts";
-export { isSearchOn } from "../tuning/model/index.ts";
 export { MEASURED } from "../tuning/processes/agent/contribute.ts";
 export { TUNING_CHECKERS } from "../tuning/processes/checkers/index.ts";
 export type { DecisionFact } from "../tuning/processes/evidence-log.ts";

@@ -107,7 +107,7 @@ export function directHarm(given: Case): Judgement | undefined {
 }
 
 /** An SLO on which the other nodes do worse during the trial than before it. */
-export function harmElsewhere(given: Case): SloFinding | undefined {
+function harmElsewhere(given: Case): SloFinding | undefined {
   if (given.hasDefect(TUNING_BUGS.ignoresOtherNodes)) return undefined;
   const others = readingsIn(given.during, "control");
   const met = given.slos.filter(

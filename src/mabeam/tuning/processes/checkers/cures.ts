@@ -1,3 +1,5 @@
+/** A candidate that has repaired a missed service-level objective (SLO) goes to the vote without delay. */
+
 import { isCurrent, studyOf, type Trial, TUNING, winnersOf } from "../../model/index.ts";
 import { changeText } from "../node/narrate.ts";
 import { areClocksClose, openedIn, SKEW_MAX_US, type Step, stepChecker } from "./observers.ts";
