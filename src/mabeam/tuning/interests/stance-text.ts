@@ -31,7 +31,7 @@ export function effectText(
 
 /** The reasons for accepting the two kinds of proposal that have no trial. */
 export const REASONS_WITHOUT_TRIAL = {
-  range: "an overload can then be answered at once, and no limit is known to be at risk",
+  range: "no limit is known to be at risk within this range",
   in_force: "the controller has kept this value in force, within the pre-approved range",
 } as const;
 

@@ -13,6 +13,7 @@ import { finishVote } from "../../../agents/votes.ts";
 import { localView } from "../../../coordination/index.ts";
 import { behaviourOf, keyOfValues, opposesMeasurement, stateOf, valuesOf } from "../../../protocols/index.ts";
 import { findProposal, type Proposal, stanceOf } from "../../../variables/index.ts";
+import { stakesWithoutTrial } from "../../control/index.ts";
 import { findInterest, REASONS_WITHOUT_TRIAL, stanceText } from "../../interests/index.ts";
 import { ownEstimate } from "../../judge/index.ts";
 import { changesOf, isVoid } from "../../log/index.ts";
@@ -59,8 +60,10 @@ export function awaitEvidence(ctx: Context, agent: AgentState, proposal: Proposa
     return now({ kind: "scored", score: -MILLIONTHS, margin: 0, flops: 0, reason: "not tried on any node" });
   if (isRange || opened.isInForce) {
     const reason = REASONS_WITHOUT_TRIAL[isRange ? "range" : "in_force"];
+    // The proposal can reach an agent before its stakes do.
+    const stakes = opened.stakes ?? stakesWithoutTrial(loop, loopView(ctx), opened);
     return now(
-      ballotByInterest(loop, opened, agent.spec.id) ?? {
+      ballotByInterest(loop, { ...(stakes && { stakes }) }, agent.spec.id) ?? {
         kind: "scored",
         score: 1,
         margin: 0,

@@ -82,6 +82,7 @@ test("a range is narrowed, withdrawn and vetoed in plain words", () => {
     "“Withdraw the controller's range for the batch size” was accepted: 10 for.",
     "“Let the controller lower the batch size down to 1” was rejected: a veto overrules any majority.",
   ]);
+  expect(vetoed.shown.byInterest.sides.flatMap(({ ballot }) => ballot.corrected)).toEqual([]);
   expect(listPositions(withdrawn)[0]).toBe("For. A smaller range puts no limit at risk.");
   expect(listPositions(vetoed)[1]).toMatch(
     /^Veto\. By extrapolation from a trial, headroom falls .* the limit of 3×\.$/,
