@@ -67,6 +67,18 @@ test.each([
     [11, "late"],
   ],
   [
+    "steps down if its step up has made late answers slower",
+    {
+      value: 12,
+      control: { cause: "late", from: 8 },
+      flow: { ...flowOf(100), latencyUs: 200 },
+      earlierLatencyUs: 100,
+      isLate: true,
+      isJustMoved: true,
+    },
+    [6, "late"],
+  ],
+  [
     "goes back from a value that answers less",
     { ...RAISED, ...overload(200, 70), isJustMoved: true, earlierRate: 100 },
     [4, "late"],

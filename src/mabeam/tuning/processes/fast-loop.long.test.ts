@@ -20,6 +20,10 @@ const LEARNT = {
 const DECLARED = { ...LEARNT, approvedRange: "declared" };
 const traffic = (atS, rate) => `at ${atS} s: generate ${rate} inference requests per second`;
 const SURGE = traffic(8, 600);
+const INTERESTS = {
+  speed: { title: "Fast answers", metric: "app.latency_ms", agents: 7 },
+  memory: { title: "Little memory", metric: "app.memory", limit: 205, agents: 3 },
+};
 
 function summaryAt(run, atS) {
   run.advance(atS * 1e6, Number.POSITIVE_INFINITY);
@@ -100,7 +104,7 @@ describe("in a tenfold surge", () => {
   });
 });
 
-describe("in a user's service, the controller answers a surge", () => {
+describe("in a user's service", () => {
   const declare = (direction) => (text) =>
     text
       .replace("25e6", "8e6")
@@ -117,13 +121,49 @@ describe("in a user's service, the controller answers a surge", () => {
       .replace("const { batch,", "let { batch,")
       .replace(/setting: `.*`,/, 'type: "integer" as const, initial: 2, min: 1, max: 64,');
 
-  test.each([
-    ["with a variable that adds capacity as it falls", lowering, -1],
-    ["with a variable that has no setting", unbound, 1],
-  ])("%s", async (_what, edit, sign) => {
+  const costly = (text) =>
+    declare("higher")(text)
+      .replace("8e6", "999e6")
+      .replace('recordMetric(ctx, "app.queue"', 'recordMetric(ctx, "app.memory", 10 * batch); $&')
+      .replace('"app.queue": {', '"app.memory": { kind: "gauge", title: "Memory" }, $&')
+      .replace("  objectives:", `  interests: ${JSON.stringify(INTERESTS)},\n$&`);
+
+  async function openBatcher(edit, plan = "") {
     const scenario = await openService("batcher", LITTLE_TRAINING, edit);
-    const run = new Run(settingsOf(scenario, { seed: 1, parameters: LITTLE_TRAINING }));
-    const { moves, objectives } = summaryAt(run, 14);
+    const inputs = scriptOf(plan, scenario.actions);
+    return new Run({ ...settingsOf(scenario, { seed: 1, parameters: LITTLE_TRAINING }), inputs });
+  }
+
+  test("the search stops when its trials have cost more than tuning has saved", async () => {
+    // Every larger batch is late, and the other two variables are still untried after the first one.
+    const edit = (text) =>
+      text
+        .replace("25e6", "999e6")
+        .replace("SECOND = 15", "SECOND = 100")
+        .replace("(45 + 4 * size)", "(size > 2 ? 320 : 2)")
+        .replace('["delay", "batch", "copies"]', '["batch", "delay", "copies"]');
+    const run = await openBatcher(edit);
+    expect(summaryAt(run, 14).trials.map(({ verdict }) => verdict)).toEqual(["harmful"]);
+    expect(readTuning(run.world.nodes).studies.batch.memory.balance).toBeLessThan(0);
+  });
+
+  test("an interest narrows the range to its limit once it knows the cost, and vetoes a wider one", async () => {
+    const run = await openBatcher(costly, "at 18 s: propose batch.up_to = 40");
+    expect(summaryAt(run, 3).ranges).toMatchObject([{ bound: 64 }]);
+    const { ranges, proposals } = summaryAt(run, 20);
+    expect(ranges).toMatchObject([{ bound: 20 }]);
+    expect(proposals.find(({ value }) => value === 40)).toMatchObject({
+      outcome: "rejected",
+      against: 3,
+      for: 7,
+    });
+  });
+
+  test.each([
+    ["the controller moves a variable that adds capacity as it falls", lowering, -1],
+    ["the controller moves a variable that has no setting", unbound, 1],
+  ])("%s", async (_what, edit, sign) => {
+    const { moves, objectives } = summaryAt(await openBatcher(edit), 14);
     expect(Math.sign(moves[0].value - moves[0].from)).toBe(sign);
     expect(objectives.find(({ id }) => id === "in_time").bad).toBeLessThanOrEqual(100);
   });

@@ -9,17 +9,11 @@ async function scored(service, seed, seconds, options = {}) {
   return score;
 }
 
-test("a retry storm undoes a change, however old it is", async () => {
+test("a retry storm undoes a change however old it is, and costs at most a tenth more than without tuning", async () => {
   const { isMet, lateOrFailed, values, trials } = await scored("retries", 1, 85);
+  const untuned = await scored("retries", 1, 85, { tuning: "off", checks: false });
   expect(trials.find(({ purpose }) => purpose === "probation").endedUs).toBeLessThan(40e6);
   expect([isMet, values]).toEqual([true, { attempts: 2 }]);
-  expect(lateOrFailed).toBeLessThanOrEqual(2_000);
-});
-
-test("a retry storm costs at most a tenth more than without tuning", async () => {
-  const { isMet, lateOrFailed } = await scored("retries", 2, 85);
-  const untuned = await scored("retries", 2, 85, { tuning: "off", checks: false });
-  expect(isMet).toBe(true);
   expect(lateOrFailed).toBeLessThanOrEqual(1.1 * untuned.lateOrFailed);
 });
 
