@@ -253,7 +253,7 @@ test("code fills its box, a wrapped line hangs, and a solution's changes are mar
   await open(page, "#/course/supervision/slide.13");
   const code = slide(page).locator(".program-code");
   await expect(code).toHaveCSS("font-size", /^24\./);
-  await page.evaluate(() => location.assign("#/course/tuning/slide.15"));
+  await page.evaluate(() => location.assign("#/course/tuning/slide.16"));
   await expect(code).toContainText("Autoscaler");
   const hangs = await code.locator(".code-line").evaluateAll((lines) =>
     lines.flatMap((line) => {

@@ -162,7 +162,7 @@ export const CHAPTERS: readonly ChapterEntry[] = [
     id: "tuning",
     number: 8,
     title: "Tuning a live system",
-    summary: "Follow one change from the first measurement through trial, vote and log, and undo one that does harm.",
+    summary: "Follow one change from the first measurement through trial, vote and log, undo one that does harm, and meet a second rush in time.",
     minutes: 30,
     labs: [],
     labSections: {},
