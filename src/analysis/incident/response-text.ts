@@ -122,12 +122,14 @@ function waitSentences(incident: Incident): readonly string[] {
 
 function controlSentences(control: ResponseOf<"control">, incident: Incident): readonly string[] {
   if (control.hasFailed) return ["The controller could not fix it."];
-  const deed = `The controller ${changeText(control)}`;
-  if (findResponse(incident, "trials") || findResponse(incident, "decision")) return [`${deed}.`];
+  const deed = `The controller ${changeText(control)}.`;
+  if (findResponse(incident, "trials") || findResponse(incident, "decision")) return [deed];
   // Only an action has an exact time.
-  const delay =
-    incident.cause.kind === "action" ? ` after ${formatRoundedDuration(control.lastUs - incident.atUs)}` : "";
-  return [`${deed}${delay}.`, "The agents had pre-approved this range, so it needed no trial."];
+  const cost =
+    incident.cause.kind === "action"
+      ? `It took ${formatRoundedDuration(control.lastUs - incident.atUs)} and no trial`
+      : "It needed no trial";
+  return [deed, `${cost}: the agents had pre-approved this range.`];
 }
 
 function trialsSentence(trials: ResponseOf<"trials">, { phase }: Incident): string {

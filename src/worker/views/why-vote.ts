@@ -71,9 +71,11 @@ function neededText({ protocol, needed }: ProposalReading): string {
 
 function trialText(
   { nodes, scenario }: World,
-  { id, changes, votes, byInterest, state }: ProposalReading,
+  { id, changes, votes, byInterest, state, range, isInForce }: ProposalReading,
 ): string {
   const change = variableNames(scenario).settings(changes);
+  if (range) return `The agents voted on ${change}, which needs no trial.`;
+  if (isInForce) return `The controller had set ${change} already, so it needed no trial.`;
   const trial = decidingTrial(nodes, id);
   if (trial === undefined) {
     const example = votes.find(({ decision }) => decision === (state === "rejected" ? "reject" : "accept"));

@@ -88,8 +88,8 @@ export const AGENTS_MESSAGES: DeclaredMessages = {
     novice: {
       by: "decision",
       cases: {
-        accept: "{agent} votes for the proposal: the measurements show a gain.",
-        reject: "{agent} votes against the proposal: the measurements show no gain.",
+        accept: "{agent} votes for the proposal.",
+        reject: "{agent} votes against the proposal.",
       },
       otherwise: "{agent} abstains from this vote.",
     },

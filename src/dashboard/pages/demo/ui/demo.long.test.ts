@@ -239,11 +239,6 @@ test.each(testSeeds([LEFT_ALONE, 23_009, 910_007, 920_006, 980_008], 10))(
     const demo = await openDemo(seed % 2 === 0 ? 2 : 1);
     const { seen, seconds, digit } = await watchDemo(demo, seed);
     expect(Object.keys(seen)).toEqual(SCENES.map(({ id }) => id));
-    console.log(
-      seconds,
-      JSON.stringify(seen.reflex.facts.incident.timeline.seconds),
-      incidentText(seen.reflex.facts.incident),
-    );
     expectReadable(seen);
     expect.soft(seconds).toBeGreaterThan(seed === LEFT_ALONE ? 150 : 90);
     expect.soft(seconds).toBeLessThan(180);

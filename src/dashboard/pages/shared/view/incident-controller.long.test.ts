@@ -12,6 +12,7 @@ import { briefLines } from "#cli/summary-brief.ts";
 import { playFeatures } from "#testing/testkit/sim/run-with-features.ts";
 import { domainRow } from "#worker/views/domain-rows.ts";
 import { storyOf } from "#worker/views/why-rows.ts";
+import { voteSteps } from "#worker/views/why-vote.ts";
 import { readDigest } from "../../events/view/event-digest.ts";
 
 const SMALL = {
@@ -88,7 +89,7 @@ describe("two surges", () => {
     expect([...new Set(frames.map((one) => kindsIn(one).join()))]).toEqual(["control"]);
     const { cards, incident, lost } = story.at(17);
     expect(cards[1]).toMatch(
-      /^The controller raised the batch size to \d+ after \d+\sms\. The agents had pre-approved this range, so it needed no trial\.$/,
+      /^The controller raised the batch size to \d+\. It took \d+\sms and no trial: the agents had pre-approved this range\.$/,
     );
     expect(incident.endUs).not.toBeNull();
     expect(costOf(story.at(17))).toBeGreaterThan(0);
@@ -97,15 +98,15 @@ describe("two surges", () => {
   });
 
   test("the fall of the load is a routine change, and the vote on its value is not told again", () => {
-    const kept = story.at(36).summary.proposals.filter(({ isInForce }) => isInForce);
-    expect(kept).toMatchObject([{ outcome: "accepted" }]);
+    const kept = story.at(36).summary.proposals.findLast(({ isInForce }) => isInForce);
+    expect(kept).toMatchObject({ outcome: "accepted", value: story.at(36).summary.moves.at(-1).value });
     expect(story.at(36).incident).toMatchObject({
       status: "routine",
       cause: { kind: "load" },
-      responses: [{ kind: "control", reason: "load_fell", changes: [{ to: String(kept[0].value) }] }],
+      responses: [{ kind: "control", reason: "load_fell", changes: [{ to: String(kept.value) }] }],
     });
     expect(readDigest(story.run, { rows: 100, level: "novice" }).rows.map(({ text }) => text)).toContain(
-      `The agents vote to keep a serving batch size of ${kept[0].value}, which the controller has set.`,
+      `The agents vote to keep a serving batch size of ${kept.value}, which the controller has set.`,
     );
   });
 
@@ -118,8 +119,12 @@ describe("two surges", () => {
     const decided = story.named("variables.proposal_decided");
     const range = decided.find(({ data }) => data.variable.endsWith(".up_to"));
     expect(story.why(range)[0]).toMatch(/600/);
+    expect(voteSteps(story.run.world, range.data.proposal)[0]).toMatch(
+      /of up to \d+, which needs no trial\.$/,
+    );
     const kept = decided.findLast(({ data }) => data.variable === "inference_batch_size");
     expect(story.why(kept).join(" ")).toContain("The load has fallen, so the controller moves");
+    expect(voteSteps(story.run.world, kept.data.proposal)[0]).toMatch(/^The controller had set /);
   });
 });
 

@@ -2,6 +2,7 @@
 
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
+import { readTrafficSeconds } from "#analysis/cluster/traffic.ts";
 import { incidentTone } from "#analysis/incident/cards.ts";
 import { readIncident } from "#analysis/incident/read-incident.ts";
 import { Run } from "#analysis/run/run.ts";
@@ -66,13 +67,19 @@ test("a harmful value is not fixed before its rollback", () => {
 }, 120_000);
 
 test("a trial that makes some answers late for a second is told, and the card stays green", () => {
-  const { run, press, textAt } = landing(64);
-  press(6, SURGE);
-  press(18, { kind: "force", target: "inference_batch_size", value: 1 });
-  // An eighth of this second's answers are late, and the last ten seconds meet the objective.
-  expect(textAt(28)).not.toMatch(/Answers are late\./);
+  const parameters = { ...DEFAULT_SCENARIO.preset, tuning: "off", maxBatchSize: 16 };
+  const { run, press, textAt } = play(new Run({ ...optionsFor("platform", 64, parameters), checks: false }));
+  press(3, SURGE);
+  press(13, { kind: "propose", target: "inference_batch_size", value: 26 });
+  for (const atS of [14, 15, 16, 17]) {
+    expect(textAt(atS)).not.toMatch(/Answers are late\./);
+    expect(incidentTone(readIncident(run))).not.toMatch(/warning|bad/);
+  }
+  // One second misses the objective, and the last ten seconds together meet it.
+  const lateShares = readTrafficSeconds(run).map(({ late, succeeded }) => late / succeeded);
+  expect(Math.max(...lateShares.slice(-4))).toBeGreaterThan(0.05);
+  expect(textAt(18)).toMatch(/tried a batch size of 26 on n\d and n\d, and found harm/);
   expect(incidentTone(readIncident(run))).toBe("good");
-  expect(textAt(29)).toMatch(/tried a batch size of \d+ on n\d and n\d, and found harm/);
 }, 120_000);
 
 test("a service's surge begins when the config server has accepted it", () => {
