@@ -18,6 +18,8 @@ const STEP = { least: 1.2, most: 6, again: 2, late: 1.4 } as const;
 const PAST_BEST = 0.85;
 /** Answers count as slower from this multiple of their earlier latency. */
 const SLOWER = 1.1;
+/** A value that answers this share of the load keeps up with it, as far as a short measurement can tell. */
+export const KEEPS_UP = 0.9;
 /** A load within this share of an earlier one counts as the same. */
 const SAME_LOAD = 0.75;
 
@@ -88,18 +90,22 @@ function needsCure({ cure, range, flow, backlog }: Situation): boolean {
   return cure?.variable === range.variable && (backlog ?? flow).load > SAME_LOAD * cure.load;
 }
 
-/** One step towards the value that the model gives the present load. */
+function wasRaised({ control, range, value, isJustMoved }: Situation): boolean {
+  return isJustMoved && control !== undefined && range.sign * (value - control.from) > 0;
+}
+
+/** One step towards the value that the model gives the present load. It is large enough for its effect to show. */
 function approach(situation: Situation, anchor: Anchor): number {
   const needed = valueFor(situation, anchor, MARGIN * situation.flow.load);
-  const ends = [stepped(situation, STEP.late), stepped(situation, 1 / STEP.late)];
+  const isUp = situation.range.sign * (needed - situation.value) > 0;
+  const ends = [STEP.least, STEP.late].map((factor) => stepped(situation, isUp ? factor : 1 / factor));
   return Math.max(Math.min(...ends), Math.min(Math.max(...ends), needed));
 }
 
 /** More capacity would have drained a standing queue. If a step against late answers has made them slower, the value was too large. */
-function hasSlowedAnswers(situation: Situation, { cause, from }: Control): boolean {
-  const { range, value, flow, isJustMoved, earlierLatencyUs } = situation;
-  const wasRaised = isJustMoved && cause === "late" && range.sign * (value - from) > 0;
-  return wasRaised && flow.latencyUs > SLOWER * earlierLatencyUs;
+function hasSlowedAnswers(situation: Situation, { cause }: Control): boolean {
+  const { flow, earlierLatencyUs } = situation;
+  return cause === "late" && wasRaised(situation) && flow.latencyUs > SLOWER * earlierLatencyUs;
 }
 
 /**
@@ -123,19 +129,10 @@ function answerLateness(situation: Situation): Pick<Move, "value" | "anchor"> {
 }
 
 /** Many variables have a best value, beyond which they take capacity away. */
-function isPastBest({
-  control,
-  range,
-  value,
-  flow,
-  backlog,
-  isLate,
-  isJustMoved,
-  earlierRate,
-}: Situation): boolean {
-  const wasRaised = isJustMoved && control !== undefined && range.sign * (value - control.from) > 0;
+function isPastBest(situation: Situation): boolean {
+  const { flow, backlog, isLate, earlierRate } = situation;
   const isShort = backlog !== undefined || (isLate && flow.answered < flow.load);
-  return wasRaised && isShort && flow.answered < PAST_BEST * earlierRate;
+  return wasRaised(situation) && isShort && flow.answered < PAST_BEST * earlierRate;
 }
 
 function chooseMove(situation: Situation): Move | undefined {
@@ -144,8 +141,9 @@ function chooseMove(situation: Situation): Move | undefined {
     const back = { value: control.from, capacity: situation.earlierRate };
     return { cause: "late", value: control.from, load: flow.load, anchor: back };
   }
-  if (backlog !== undefined) {
-    const capacity = Math.max(1, backlog.answered, Math.min(flow.answered, backlog.load));
+  const capacity = Math.max(1, backlog?.answered ?? 0, Math.min(flow.answered, backlog?.load ?? 0));
+  // A larger value keeps more requests in flight, which looks like a slight backlog for a while.
+  if (backlog !== undefined && (!wasRaised(situation) || capacity < KEEPS_UP * backlog.load)) {
     const most = isJustMoved && control?.cause === "backlog" ? STEP.again : STEP.most;
     const factor = Math.max(STEP.least, Math.min(most, factorFor(MARGIN * backlog.load, capacity)));
     const next = stepped(situation, needsCure(situation) ? Infinity : factor);
@@ -157,7 +155,7 @@ function chooseMove(situation: Situation): Move | undefined {
   }
   // The first moment of a surge shows only a part of its load.
   const isHigher = isJustMoved && control?.cause === "backlog" && SAME_LOAD * flow.load > control.load;
-  if (isHigher && anchor && range.sign * (approach(situation, anchor) - value) > 0)
+  if (isHigher && anchor && range.sign * (valueFor(situation, anchor, MARGIN * flow.load) - value) > 0)
     return { cause: "backlog", value: stepped(situation, STEP.least), load: flow.load, anchor };
   const cause = situation.isLate ? "late" : "backlog";
   return situation.isLate || situation.isQueueing

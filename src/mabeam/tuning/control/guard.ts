@@ -33,7 +33,7 @@ import {
   TUNING,
   type TuningCommand,
 } from "../model/index.ts";
-import { planMove, type Situation, updateAnchor } from "./controller.ts";
+import { KEEPS_UP, planMove, type Situation, updateAnchor } from "./controller.ts";
 import { bookTick, planNote } from "./ledger.ts";
 import {
   addPulses,
@@ -46,6 +46,8 @@ import {
 
 /** After a loss of so many ticks the controller leaves it to the trials. */
 const HAND_OVER_TICKS = 3 * TICKS_PER_SECOND;
+/** A load of this multiple of that a second ago gives it another chance. */
+const SURGE_FACTOR = 1.5;
 /** The standard deviations by which an SLO is missed when the controller acts on it. */
 const LATE_Z = 2.5;
 
@@ -153,12 +155,18 @@ function handOver({ view, monitor, memory }: Tick, { control, flow, range }: Sit
   const agreed = Number(variableOf(view, range.variable)?.value);
   const hasHelped =
     range.sign * (control.value - agreed) < 0 ||
+    flow.answered > KEEPS_UP * flow.load ||
     flow.answered > 1.1 * (memory.overload?.capacity ?? Infinity);
   // The agents may also have refused to agree on the value.
-  const isKept = hasHelped && monitor.lossTicks < 2 * HAND_OVER_TICKS;
+  const isKept = hasHelped && monitor.failedTicks < 2 * HAND_OVER_TICKS;
   if (isKept && control.cause === "hand_over") return undefined;
   const value = isKept ? control.value : agreed;
   return { cause: "hand_over", value, load: flow.load, anchor: control.anchor };
+}
+
+function isNewSurge({ backlog, pulses }: Tick): boolean {
+  const { load } = poolPulses(pulses.filter(({ age }) => age >= TICKS_PER_SECOND));
+  return backlog !== undefined && backlog.load > SURGE_FACTOR * load;
 }
 
 function control(tick: Tick, situation: Situation | undefined): TuningCommand | undefined {
@@ -166,11 +174,13 @@ function control(tick: Tick, situation: Situation | undefined): TuningCommand | 
   // One tick is too noisy to judge a move by.
   if (situation === undefined || settled.every(({ age }) => age < 1)) return undefined;
   const planned = planMove(situation);
-  const isNewLoad =
-    planned?.cause === "load_fell" || (backlog?.load ?? 0) > 1.5 * (situation.control?.load ?? Infinity);
+  const isNewLoad = planned?.cause === "load_fell" || isNewSurge(tick);
   const isAtBound =
-    planned === undefined && backlog !== undefined && monitor.pointTicks > TICKS_PER_SECOND / 2;
-  const hasFailed = isAtBound || (monitor.lossTicks > HAND_OVER_TICKS && !isNewLoad);
+    situation.value === situation.range.bound &&
+    planned === undefined &&
+    backlog !== undefined &&
+    monitor.pointTicks > TICKS_PER_SECOND / 2;
+  const hasFailed = isAtBound || (monitor.failedTicks > HAND_OVER_TICKS && !isNewLoad);
   const move = hasFailed ? handOver(tick, situation) : planned;
   const version = variableOf(view, situation.range.variable)?.version ?? 0;
   return move && { kind: "move", study: study.id, version, move };
@@ -182,6 +192,16 @@ function chooseAction(tick: Tick, situation: Situation | undefined): TuningComma
     return tick.hasLoadRisen && tick.backlog ? control(tick, situation) : undefined;
   if (tick.hasLoadRisen) return control(tick, situation) ?? undoChanges(tick) ?? stopTrial(tick);
   return undoChanges(tick) ?? stopTrial(tick) ?? control(tick, situation);
+}
+
+/** After a hand-over the controller rests until the overload is over or the load changes. */
+function countFailedTicks(tick: Tick, action: TuningCommand | undefined): number {
+  const { failedTicks, lossTicks, noBacklogTicks } = tick.monitor;
+  const cause = action?.kind === "move" ? action.move.cause : undefined;
+  if (cause === "hand_over") return Math.max(failedTicks, HAND_OVER_TICKS + 1);
+  const isOver = lossTicks === 0 && noBacklogTicks > TICKS_PER_SECOND;
+  const hasNewLoad = cause === "load_fell" || (cause !== undefined && isNewSurge(tick));
+  return isOver || hasNewLoad ? 0 : failedTicks + Number(tick.isLosing);
 }
 
 export interface Reaction {
@@ -211,12 +231,11 @@ export function watchPulses(place: Place, before: Monitor, fresh: readonly Pulse
   const shown = newestPulses(signals.settled, 5);
   const isShown = situation !== undefined && shown.some(({ age }) => age >= 2);
   const anchor = isShown ? updateAnchor(situation, SURE_SHARE * poolPulses(shown).answered) : before.anchor;
-  const hasNewLoad = action?.kind === "move" && action.move.cause === "load_fell";
   return {
     monitor: {
       ...tick.monitor,
       anchor: signals.backlog === undefined && action?.kind !== "move" ? anchor : null,
-      lossTicks: hasNewLoad ? 0 : tick.monitor.lossTicks,
+      failedTicks: situation === undefined ? 0 : countFailedTicks(tick, action),
       unbooked: "balance" in fields ? 0 : unbooked,
     },
     action,

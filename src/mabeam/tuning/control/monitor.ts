@@ -26,6 +26,8 @@ export type Monitor = {
   readonly wasCalmTicks: number;
   readonly noBacklogTicks: number;
   readonly lossTicks: number;
+  /** The ticks of that loss in which the controller could act, under the present load. */
+  readonly failedTicks: number;
   /** What the balance in the log does not include yet. */
   readonly unbooked: number;
 };
@@ -62,6 +64,7 @@ export const NEW_MONITOR: Monitor = {
   wasCalmTicks: 0,
   noBacklogTicks: Number.MAX_SAFE_INTEGER,
   lossTicks: 0,
+  failedTicks: 0,
   unbooked: 0,
 };
 

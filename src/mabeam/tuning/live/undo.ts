@@ -101,7 +101,7 @@ export function applyRuined(draft: Draft, { proposal }: TuningCommand & { readon
     const variable = variableOf(draft.state, name);
     const to = variable?.history.find(({ version }) => version === baseVersion);
     const isUndone = variable?.history.some(({ rollback }) => rollback?.to === baseVersion);
-    return variable && to && !isUndone ? { variable, to } : [];
+    return variable && to && !isUndone && !variable.isFrozen ? { variable, to } : [];
   });
   restore(draft, wanted ?? [], "model");
 }

@@ -325,12 +325,24 @@ function learnDelay(draft: Draft, { changes }: Trial, settleUs: number): void {
   reviseStudy(draft, study.id, { memory: withSettling(memory, delayUs) });
 }
 
+/** Whether the old value is the one that the controller found too small. A holdback would overload its nodes, so the controller answers any harm. */
+function replacesControl({ state }: Draft, { study, changes }: Trial): boolean {
+  const { control } = studyOf(state[TUNING], study);
+  return changes.some(
+    ({ variable, baseValue }) => variable === control?.variable && baseValue === control.base,
+  );
+}
+
 export function conclude(draft: Draft, started: Started, given: Decided): void {
   const { loop, state, hasDefect } = draft;
   const isInOutage = given.finding?.kind === "local_gain" || staysInOutage(caseOf(draft, started));
   const running: Started = isInOutage ? { ...started, endedInOutage: true } : started;
   if (running.isClusterWide) {
     concludeOnAllNodes(draft, { ...running, ...given }, given.verdict);
+    return;
+  }
+  if (given.verdict === "suspect" && replacesControl(draft, running)) {
+    endTrial(draft, running, "conditions_changed");
     return;
   }
   if (given.verdict === "suspect" && loop.nodes > 1 && !hasDefect(TUNING_BUGS.blamesWithoutControl)) {
