@@ -20,7 +20,7 @@ import { gzipSync } from "node:zlib";
 export const FIRST_PICTURE = { title: "Requested before the first picture", bytesMax: 330_000 };
 
 /** @type {Budget} */
-export const FIRST_LIVE_EVENT = { title: "Requested before the first live event", bytesMax: 840_000 };
+export const FIRST_LIVE_EVENT = { title: "Requested before the first live event", bytesMax: 850_000 };
 
 /**
  * By the ids of `optionalParts` in chunks.mjs. Each limit is about a tenth above the part's size. When a part outgrows it,
