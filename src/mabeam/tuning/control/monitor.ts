@@ -96,11 +96,11 @@ export function readSignals(monitor: Monitor, { slos, leased, settleUs, knownLoa
   );
   const losing = isLosing(slos, pulses);
   const earlier = poolPulses(pulses.filter(({ age }) => age >= TICKS_PER_SECOND));
-  const backlog = findBacklog(
-    settled,
-    { ...usual, load: Math.max(usual.load, knownLoad, earlier.load) },
-    losing,
-  );
+  // Until the usual share of answers is known, fewer answers than arrivals may only mean that the load counts something else.
+  const backlog =
+    usual.load > 0 || losing
+      ? findBacklog(settled, { ...usual, load: Math.max(usual.load, knownLoad, earlier.load) }, losing)
+      : undefined;
   const flow = poolPulses(newestPulses(pulses, TICKS_PER_SECOND / 2));
   const isSlower =
     usual.load > 0 && pointTicks > 1.5 * TICKS_PER_SECOND && flow.latencyUs > QUEUE_FACTOR * usual.latencyUs;
