@@ -150,6 +150,9 @@ export function changeEpoch(draft: Draft, id: string, cause: Cause, before: Memo
   }
 }
 
+/** A load of so many times a rough earlier estimate has risen. */
+const UNSEEN_RISE = 2;
+
 export function applyAssessment(draft: Draft, command: Command): void {
   const { study: id, development, assessment, values } = command;
   const study = draft.loop.studies.find((one) => one.id === id);
@@ -162,7 +165,13 @@ export function applyAssessment(draft: Draft, command: Command): void {
   )
     return;
   const before = updateMemory(draft.state, study, nowUs);
-  const told = afterDevelopment(before, known, command, nowUs);
+  // After a change of the load the study first measures its new level, so a surge in that time shows only with its miss.
+  const isUnseenRise =
+    development === "missed" &&
+    known.load === null &&
+    Number(assessment.load) > UNSEEN_RISE * (before.load ?? Infinity);
+  const risen = isUnseenRise ? withRise({ ...before, load: assessment.load }, before.load, nowUs) : before;
+  const told = afterDevelopment(risen, known, command, nowUs);
   const memory = development === "load" ? withRise(told, known.load, nowUs) : told;
   const isSevere = development === "missed" && isNewlySevere(before, memory);
   const cause =
