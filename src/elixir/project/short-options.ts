@@ -25,6 +25,8 @@ const OBJECTIVE = "in_time";
 const TUNE_EXAMPLE = '["jobs.pool_size": [initial: 2, max: 32]]';
 const TUNE_OPTIONS = ["initial", "max", "min", "title", "choices", "addsCapacity", "isWhole"];
 
+const snakeCase = (name: string): string => name.replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`);
+
 /** A mistake in an option. `word` is how the source spells it, by which its line is found. */
 export class OptionError extends Error {
   readonly word: string;
@@ -158,7 +160,7 @@ function completeSetting(path: string, option: unknown): Fields {
   const unknown = Object.keys(given).find((name) => !TUNE_OPTIONS.includes(name));
   if (unknown !== undefined)
     refuse(
-      `has no option ${unknown}; there are: ${TUNE_OPTIONS.slice(0, -1).join(", ").replace("addsCapacity", "adds_capacity")}`,
+      `has no option ${snakeCase(unknown)}; there are: ${snakeCase(TUNE_OPTIONS.slice(0, -1).join(", "))}`,
     );
   const { initial, max, isWhole } = given;
   if (initial === undefined) refuse(`needs its initial value, as in ${TUNE_EXAMPLE}`);

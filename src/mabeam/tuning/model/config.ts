@@ -121,7 +121,7 @@ export function createLoop({ metrics, declared, ...given }: Given): Loop {
     const [declaring, another] = variables.filter(({ definition }) => definition.addsCapacity);
     if (another !== undefined)
       mistake(
-        `variable ${another.spec.name}: ${declaring?.spec.name} has the same objective and addsCapacity too`,
+        `variable ${another.spec.name}: ${declaring?.spec.name} adds capacity too, and only one variable of an objective may`,
       );
     const { metric } = objectiveOf(first);
     const isHistogram =

@@ -14,7 +14,8 @@ import { type PlatformParameters, TUNING_PARAMETER } from "../../platform/setup/
 import { nodeOutcomesModule } from "../../platform/slo/node-outcomes.ts";
 import type { ServiceLevelObjective } from "../../platform/slo/objective.ts";
 import { withTuningLoop } from "../machine/index.ts";
-import type { FeatureVariable } from "../model/index.ts";
+import { listRequestSlos } from "../measure/index.ts";
+import type { FeatureVariable, Loop } from "../model/index.ts";
 import {
   createLoop,
   type DeclaredInterests,
@@ -40,6 +41,17 @@ export function hasRangesParameter(features: readonly PlatformFeature[]): boolea
     features.some(({ variables, variableTargets }) => variableTargets ?? variables?.some(takesRange)) &&
     !features.some(({ parameters }) => parameters?.some(({ name }) => name === RANGES_PARAMETER.name))
   );
+}
+
+/** Throws if a variable adds capacity, but its controller could never see an overload. */
+function checkControllers(loop: Loop): void {
+  for (const { variables, unitUs } of loop.studies) {
+    const declaring = variables.find(({ definition }) => definition.addsCapacity);
+    if (declaring !== undefined && unitUs === null && listRequestSlos(loop).length === 0)
+      mistake(
+        `variable ${declaring.spec.name}: it adds capacity, but nothing counts the answers; give it a latency as its objective, or declare a service-level objective`,
+      );
+  }
 }
 
 /** Applies the parameter `ranges`. Throws if its text is wrong. */
@@ -113,6 +125,7 @@ export function withLoop(
     nodes: Number(parameters.nodes),
     deadlineUs: 1_000 * Number(parameters.deadlineMs),
   });
+  checkControllers(loop);
   return {
     guards: [(machine) => withTuningLoop(loop, machine)],
     added: {
