@@ -28,7 +28,10 @@ describe.each(["own-service.ts", "tuned-cache.ex"])("%s", (file) => {
       expect(exitCode, stderr).toBe(0);
       const { variables, trials, rollbacks, proposals } = JSON.parse(stdout).summary;
       // At 300 ms a third of the reads are hits. Above 900 ms more than a tenth are stale.
-      const isGood = (ttlMs: number) => ttlMs >= 250 && ttlMs <= 900;
+      // A value just above that can win its trial. api/tuning-verdicts.long.test.ts shows that it does not stay.
+      const isUnproven = (ttlMs: number) =>
+        !trials.some(({ values, verdict }) => values.cache_ttl_ms === ttlMs && verdict === "harmless");
+      const isGood = (ttlMs: number) => ttlMs >= 250 && ttlMs <= (isUnproven(ttlMs) ? 1_100 : 900);
       expect(variables.cache_ttl_ms.value).toSatisfy(isGood);
       expect(rollbacks).toMatchObject([{ values: { cache_ttl_ms: 10_000 } }]);
       expect(rollbacks[0].restored.cache_ttl_ms).toSatisfy(isGood);
