@@ -105,7 +105,7 @@ function expectTitles({ run, summary, brief, show }) {
   expect(brief).toMatch(/hedge after = 400, by user: vetoed/);
 }
 
-test.each([1, 42])(
+test.each([1, 2])(
   "on seed %i, all printed values of p99 agree, and titles replace identifiers",
   async (seed) => {
     const opened = await open(seed);

@@ -84,10 +84,11 @@ test.each([
       `^Traffic ${opening} .* could answer only \\d+ requests a second\\. .* for workers\\..* Fixed in`,
     ),
   );
-  const { data } = show("coordination");
+  const { mechanism, proposal } = show("inspector", { target: incident.why });
+  const { data } = show("coordination", { proposal });
   expect(outcomeOf(data).text).toMatch(/^The service missed an objective\. .* raised the workers to \d+\.$/);
   expect(data.findings.rows.length).toBeGreaterThan(3);
-  expect(show("inspector", { target: incident.why }).mechanism.join(" ")).toMatch(
+  expect(mechanism.join(" ")).toMatch(
     /requests arrived.*waited in the queues.*with the old value\. They voted/,
   );
   expect(show("telemetry").board.rows.map(({ title }) => title)).toEqual([
@@ -204,7 +205,11 @@ test("the template is quiet until its traffic is raised, and its pages then agre
 
 test("a heavier service: its figures agree, its agents show no model, and a harmful trial is named", async () => {
   const { fileName, text } = example("request-service.ts");
-  const heavier = text.replace("SECOND = 15", "SECOND = 20").replace("LIMIT = 30", "LIMIT = 50");
+  // The search takes small steps, so only a cliff makes one harmful.
+  const heavier = text
+    .replace("SECOND = 15", "SECOND = 20")
+    .replace("LIMIT = 30", "LIMIT = 50")
+    .replace("4 * workers", "$& + (workers > 40 ? 200 : 0)");
   const { goTo, show } = await open(loadCode({ fileName, text: heavier }), [
     "at 8.43 s: configure app.traffic = 5",
   ]);
@@ -218,7 +223,7 @@ test("a heavier service: its figures agree, its agents show no model, and a harm
   // Another trial is running when the surge begins, and is not blamed for it.
   expect([...new Set(lines.filter((line) => /At risk|trial/.test(line)))]).toEqual([
     "At risk answers are late during a trial",
-    "Recovered from a trial of workers = 64",
+    "Recovered from a trial of workers = 50",
   ]);
   expect(lines.at(-1)).toBe("Healthy");
 
@@ -251,7 +256,7 @@ test("a second surge is told as the controller's, in the titles of the user's se
   ]);
   goTo(47);
   expect(incidentText(readIncidents(run).at(-1))).toMatch(
-    /The controller raised the workers to \d+ .* pre-approved/,
+    /The controller raised the workers to \d+\. .* pre-approved/,
   );
   const summary = briefLines(run, summarizePlatform(run.world.nodes)).join("\n");
   expect(summary).toMatch(

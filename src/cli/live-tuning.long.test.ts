@@ -70,15 +70,17 @@ test("two objectives without declared interests each get agents, and neither is 
   expect(proposals).toContainEqual(expect.objectContaining({ decidedBy: "veto", outcome: "rejected" }));
 }, 300_000);
 
-test("a surge is met by several candidates at once, and its return by the remembered cure", async () => {
-  const { serving, trials } = await servingSummary(
+test("a surge is met by several candidates at once, and its return by the controller", async () => {
+  const { serving, trials, moves } = await servingSummary(
     [traffic(6, 1_000), traffic(14, 100), "at 16 s: configure serving.batch_size = 2", traffic(19, 1_000)],
     22,
   );
   const [first] = trials.filter(({ startedAtUs, nodes }) => startedAtUs > 6_000_000 && nodes.length === 1);
   expect(trials.filter(({ startedAtUs }) => startedAtUs === first.startedAtUs)).toHaveLength(4);
-  expect(trials).toContainEqual(expect.objectContaining({ purpose: "vote", verdict: "better", nodes: [] }));
-  expect(serving.late + serving.failed).toBeLessThan(3_500 + 1_500);
+  const answer = moves.find(({ atUs }) => atUs > 19_000_000);
+  expect(answer).toMatchObject({ from: 2, value: 16, cause: "backlog" });
+  expect(answer.atUs).toBeLessThan(19_500_000);
+  expect(serving.late + serving.failed).toBeLessThan(2_400 + 500);
 }, 300_000);
 
 test("a probation without traffic stays open, and rolls the change back when traffic returns", async () => {
@@ -96,5 +98,6 @@ test("machines that slow down just after a surge get a smaller batch size within
   const plan = [traffic(5, 1_000), traffic(9, 250), ...slowed(9)];
   const { serving, variables } = await servingSummary(plan, 14);
   expect(variables.inference_batch_size.value).toBe(4);
-  expect(serving.late + serving.failed).toBeLessThan(2_500);
+  const { serving: bySurge } = await servingSummary(plan.slice(0, 1), 9);
+  expect(serving.late + serving.failed - bySurge.late - bySurge.failed).toBeLessThan(1_000);
 }, 300_000);
