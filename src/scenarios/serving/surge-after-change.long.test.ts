@@ -50,7 +50,7 @@ test("a cure is learnt although its queues still swing", () => {
 });
 
 test("the controller does not wait for the probation", () => {
-  expect(play("declared", "force", 2, 5).lost).toBeLessThan(500);
+  expect(play("declared", "force", 2, 5).moves[0].atUs).toBeLessThan(5.3e6);
 });
 
 test("the controller turns back from a size whose answers are slower", () => {
@@ -88,4 +88,14 @@ test("a new surge gets the controller again after it has handed over", () => {
   const { moves } = playPlan([traffic(3, 150), ...slow, traffic(12, 1_100)], 14, 1);
   expect(moves.some(({ cause, atUs }) => cause === "hand_over" && atUs < 12e6)).toBe(true);
   expect(moves.find(({ atUs }) => atUs > 12e6).atUs).toBeLessThan(12.6e6);
+});
+
+test("at a peak, an interest that is past its limit takes small steps, and none back", () => {
+  const { moves, trials } = playPlan([traffic(3, 1_100)], 20, 1);
+  const { value, atUs } = moves.at(-1);
+  const tried = trials.flatMap((one) =>
+    one.startedAtUs > atUs ? (one.values.inference_batch_size ?? []) : [],
+  );
+  expect(tried.length).toBeGreaterThan(0);
+  expect(tried.filter((size) => size < value || size > 1.7 * value)).toEqual([]);
 });

@@ -97,15 +97,20 @@ function wasRaised({ control, range, value, isJustMoved }: Situation): boolean {
 /** One step towards the value that the model gives the present load. It is large enough for its effect to show. */
 function approach(situation: Situation, anchor: Anchor): number {
   const needed = valueFor(situation, anchor, MARGIN * situation.flow.load);
+  if (needed === situation.value) return needed;
   const isUp = situation.range.sign * (needed - situation.value) > 0;
   const ends = [STEP.least, STEP.late].map((factor) => stepped(situation, isUp ? factor : 1 / factor));
   return Math.max(Math.min(...ends), Math.min(Math.max(...ends), needed));
 }
 
-/** More capacity would have drained a standing queue. If a step against late answers has made them slower, the value was too large. */
-function hasSlowedAnswers(situation: Situation, { cause }: Control): boolean {
-  const { flow, earlierLatencyUs } = situation;
-  return cause === "late" && wasRaised(situation) && flow.latencyUs > SLOWER * earlierLatencyUs;
+/**
+ * More capacity would have drained a standing queue. If a step against late answers has made them slower, the value was too
+ * large. A step that the bound has cut short may make them only a little slower.
+ */
+function isTooLarge(situation: Situation, { cause, from }: Control): boolean {
+  const { flow, earlierLatencyUs, start, range, value } = situation;
+  const isSlower = flow.latencyUs > (value === range.bound ? 1 : SLOWER) * earlierLatencyUs;
+  return cause === "late" && from !== start && wasRaised(situation) && isSlower;
 }
 
 /**
@@ -115,7 +120,7 @@ function hasSlowedAnswers(situation: Situation, { cause }: Control): boolean {
 function answerLateness(situation: Situation): Pick<Move, "value" | "anchor"> {
   const { range, value, start, flow, anchor, isQueueing, control } = situation;
   if (needsCure(situation)) return { value: range.bound, anchor };
-  if (control !== undefined && hasSlowedAnswers(situation, control)) {
+  if (control !== undefined && isTooLarge(situation, control)) {
     const lower = scaled(situation, control.from, 1 / STEP.late);
     return { value: lower, anchor: { value: lower, capacity: MARGIN * flow.load } };
   }
@@ -155,8 +160,12 @@ function chooseMove(situation: Situation): Move | undefined {
   }
   // The first moment of a surge shows only a part of its load.
   const isHigher = isJustMoved && control?.cause === "backlog" && SAME_LOAD * flow.load > control.load;
-  if (isHigher && anchor && range.sign * (valueFor(situation, anchor, MARGIN * flow.load) - value) > 0)
-    return { cause: "backlog", value: stepped(situation, STEP.least), load: flow.load, anchor };
+  if (isHigher && anchor && range.sign * (valueFor(situation, anchor, MARGIN * flow.load) - value) > 0) {
+    // The model is trusted only near the value that it was measured at.
+    const isNear = range.sign * (scaled(situation, anchor.value, STEP.again) - value) >= 0;
+    const next = isNear ? approach(situation, anchor) : stepped(situation, STEP.least);
+    return { cause: "backlog", value: next, load: flow.load, anchor };
+  }
   const cause = situation.isLate ? "late" : "backlog";
   return situation.isLate || situation.isQueueing
     ? { cause, load: flow.load, ...answerLateness(situation) }

@@ -14,6 +14,7 @@ import {
   isAtOrBeyond,
   isFree,
   listLooseValues,
+  RECENT_US,
   valuesBeforeRecent,
 } from "../memory/index.ts";
 import {
@@ -251,7 +252,11 @@ export function isUrgent(scene: Scene): boolean {
 
 /** Small steps protect requests, and let the guard see their harm coming. So they apply only where the pulses count requests. */
 function takesSmallSteps(scene: Scene): boolean {
-  return scene.study.load !== null && listRequestSlos(scene.sampler.loop).length > 0 && !isUrgent(scene);
+  const { study, sampler } = scene;
+  // At a peak that the controller has answered, there is little room on either side, so a limit has to wait for small steps too.
+  const isAtPeak = studyOf(sampler.view[TUNING], study.id).control !== undefined;
+  const mayHurry = isAtPeak ? needsRepair(scene) : isUrgent(scene);
+  return study.load !== null && listRequestSlos(sampler.loop).length > 0 && !mayHurry;
 }
 
 /** Whether each number is near its value before the recent changes, or near a tried point that made no difference. */
@@ -272,8 +277,15 @@ function isSmallStep(scene: Scene, values: Values): boolean {
   });
 }
 
+/** Whether the values take away capacity that the controller has just added against a backlog. */
+function undoesMove({ sampler, study, agreed }: Scene, values: Values): boolean {
+  const { control } = studyOf(sampler.view[TUNING], study.id);
+  if (control?.cause !== "backlog" || sampler.sampling.nowUs - control.movedUs > RECENT_US) return false;
+  return control.sign * (Number(values[control.variable]) - Number(agreed[control.variable])) < 0;
+}
+
 export function mayTry(scene: Scene, values: Values): boolean {
-  const isNear = !takesSmallSteps(scene) || isSmallStep(scene, values);
+  const isNear = !takesSmallSteps(scene) || (isSmallStep(scene, values) && !undoesMove(scene, values));
   return isNear && isAllowed(scene.sampler.view, scene.study, scene.memory, values);
 }
 

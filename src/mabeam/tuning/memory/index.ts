@@ -23,6 +23,7 @@ export {
   followsRise,
   listLooseValues,
   newMemory,
+  RECENT_US,
   valuesBeforeRecent,
   withoutLevels,
   withRise,

@@ -15,7 +15,7 @@ import { areSameValues, changedValues, isSameLoad } from "./failures.ts";
 /** The longest that an effect is taken to need to show. */
 export const DELAY_MAX_US = 30_000_000;
 /** A change is recent for so long: a warning undoes it, and the next step is measured from the values before it. */
-const RECENT_US = 20_000_000;
+export const RECENT_US = 20_000_000;
 /** The requests that the search may cost before tuning has saved any. */
 export const ALLOWANCE = 25;
 const KEPT = { failures: 24, earlier: 12 } as const;
