@@ -53,6 +53,9 @@ const USUAL_S = { load: 30, latencyUs: 10, share: 10, swing: 10 } as const;
 /** A latency of this multiple of the usual one is mostly spent in a queue. */
 const QUEUE_FACTOR = 1.4;
 
+/** A load of which this share has been answered counts requests. */
+const ANSWERED_SHARE = 0.85;
+
 export const NEW_MONITOR: Monitor = {
   pulses: [],
   point: "",
@@ -97,8 +100,9 @@ export function readSignals(monitor: Monitor, { slos, leased, settleUs, knownLoa
   const losing = isLosing(slos, pulses);
   const earlier = poolPulses(pulses.filter(({ age }) => age >= TICKS_PER_SECOND));
   // Until the usual share of answers is known, fewer answers than arrivals may only mean that the load counts something else.
+  const wasAnswered = earlier.answered > ANSWERED_SHARE * earlier.load;
   const backlog =
-    usual.load > 0 || losing
+    usual.load > 0 || losing || wasAnswered
       ? findBacklog(settled, { ...usual, load: Math.max(usual.load, knownLoad, earlier.load) }, losing)
       : undefined;
   const flow = poolPulses(newestPulses(pulses, TICKS_PER_SECOND / 2));
