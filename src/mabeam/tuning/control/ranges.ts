@@ -14,6 +14,7 @@ import {
   findApprovedRange,
   findRangeStart,
   type Interest,
+  LASTED_US,
   type LiveStudy,
   type Loop,
   type LoopView,
@@ -24,8 +25,6 @@ import {
   TUNING,
 } from "../model/index.ts";
 
-/** A controlled value is proposed once it has lasted so long. */
-const LASTED_US = 5_000_000;
 /** An interest asks for a narrower range again only if it differs by this share, because each trial moves its estimate a little. */
 const NARROWER = 0.2;
 /** How often a proposal is made again that ends without a decision. */

@@ -22,6 +22,7 @@ import {
   type Interest,
   includesValues,
   isSameChange,
+  LASTED_US,
   type LiveStudy,
   type Plan,
   type Sampler,
@@ -79,11 +80,15 @@ function isShownGain(scene: Scene, values: Values): boolean {
   );
 }
 
-/** The search for a gain pauses after the guard has undone a change, and while it has cost more than tuning has saved. */
+/** The search for a gain pauses after an undo or a move of the controller, and while it has cost more than tuning has saved. */
 function isGainOnHold(scene: Scene): boolean {
-  const { memory, sampler } = scene;
-  const isHeld = sampler.sampling.nowUs < memory.holdUntilUs && !memory.misses.isSevere;
-  return isHeld || (memory.balance < 0 && !isUrgent(scene));
+  const { memory, sampler, study } = scene;
+  const { nowUs } = sampler.sampling;
+  const { lastMove } = studyOf(sampler.view[TUNING], study.id);
+  const isHeld = nowUs < memory.holdUntilUs && !memory.misses.isSevere;
+  const isDraining =
+    lastMove !== undefined && Math.abs(nowUs - lastMove.atUs) < LASTED_US && !needsRepair(scene);
+  return isHeld || isDraining || (memory.balance < 0 && !isUrgent(scene));
 }
 
 /** The values to try next; several only while an SLO is missed on most nodes. */

@@ -6,6 +6,8 @@ import type { Counted } from "./readings.ts";
 import type { LoopView } from "./state.ts";
 
 export const PULSE_US = 100_000;
+/** A controlled value is proposed once it has lasted so long. Until then, the search for a gain waits. */
+export const LASTED_US = 5_000_000;
 
 /** What one node has counted for a study since its last pulse. `waitedUs` is the total latency of the answered requests. */
 export type Pulse = Counted & {

@@ -35,6 +35,7 @@ export {
   type Doubt,
   findApprovedRange,
   findRangeStart,
+  LASTED_US,
   listControllable,
   type Move,
   type MoveRecord,

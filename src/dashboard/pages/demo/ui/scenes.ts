@@ -65,7 +65,7 @@ export const PROPOSAL = { kind: "propose", target: "inference_batch_size", value
 /** The model then reads nearly all drawings. */
 const TRAINED_SCORE = 0.92;
 /** The agents find a cure within two seconds, which is too quick to watch. */
-const RESCUE_SPEED = 0.2;
+const RESCUE_SPEED = 0.3;
 /** By then the first ballots are on their way, and too few have arrived to decide the vote. */
 const INTO_VOTE_US = 15_000;
 /** The surge goes on for this long after the cure, so that the chart shows the cure beside the overload. */
