@@ -7,16 +7,20 @@ import { variableOf } from "../../variables/index.ts";
 import { harmedSlo } from "../judge/index.ts";
 import { planUndo, updateMemory } from "../live/index.ts";
 import {
+  type AgedPulse,
   budgetZ,
+  byNode,
   isAnyNodeLate,
   isStalled,
   missesOnMostNodes,
   newestPulses,
   outcomesIn,
   poolPulses,
+  type Usual,
 } from "../measure/index.ts";
 import { isFree, listLooseValues, valuesBeforeRecent } from "../memory/index.ts";
 import {
+  type Finding,
   findApprovedRange,
   findRangeStart,
   holdsLease,
@@ -57,6 +61,9 @@ const SURE_SHARE = 0.9;
 /** A candidate that has run for so long has shown its direct effect. */
 const TRIAL_SETTLED_US = 3_000_000;
 
+/** The multiples of the latency a second ago, and of the usual one, that show a growing queue. */
+const QUEUE = { rise: 1.1, usual: 2 } as const;
+
 export interface Place {
   readonly view: LoopView;
   readonly study: LiveStudy;
@@ -74,13 +81,39 @@ export interface Tick extends Place, Signals {
   readonly trials: readonly Trial[];
 }
 
-/** A trial on some nodes ends as soon as they miss an SLO that the others meet. */
-function stopTrial({ trials, slos, monitor, pulses, isLosing, backlog }: Tick): TuningCommand | undefined {
+/** A slight overload takes many seconds to miss an SLO. It shows sooner as a latency that is high and still rising on every node. */
+function findGrowingQueue(pulses: readonly AgedPulse[], usual: Usual): Finding | undefined {
+  const isGrowing = byNode(pulses).every((own) => {
+    const now = poolPulses(newestPulses(own, TICKS_PER_SECOND));
+    const earlier = poolPulses(own.filter(({ age }) => age >= TICKS_PER_SECOND));
+    const isRising = earlier.answered > 0 && now.latencyUs > QUEUE.rise * earlier.latencyUs;
+    return isRising && now.latencyUs > QUEUE.usual * usual.latencyUs;
+  });
+  const { growth, arrived } = poolPulses(pulses);
+  return usual.latencyUs > 0 && isGrowing && growth > 0
+    ? { kind: "unfinished", share: growth / arrived }
+    : undefined;
+}
+
+/** A trial on some nodes ends as soon as they miss an SLO that the others meet, or their queues keep growing. */
+function stopTrial({
+  trials,
+  slos,
+  monitor,
+  pulses,
+  isLosing,
+  backlog,
+  nowUs,
+}: Tick): TuningCommand | undefined {
   const trial = trials.find((one) => holdsLease(one) && one.purpose === "search" && !one.isWide);
   if (trial === undefined || isLosing || backlog !== undefined) return undefined;
   const own = monitor.pulses.filter(({ node }) => trial.leased.includes(node));
   const [tested, earlier] = [newestPulses(own, 3), own.filter(({ age }) => age >= TICKS_PER_SECOND)];
-  const finding = harmedSlo(slos, tested, [newestPulses(pulses, TICKS_PER_SECOND), earlier]);
+  const finding =
+    harmedSlo(slos, tested, [newestPulses(pulses, TICKS_PER_SECOND), earlier]) ??
+    (nowUs - (trial.startedUs ?? nowUs) > TRIAL_SETTLED_US
+      ? findGrowingQueue(own, monitor.usual)
+      : undefined);
   return finding && { kind: "stop", trial: trial.number, finding };
 }
 

@@ -47,7 +47,8 @@ function planWait({ slos, memory, monitor, pulses, backlog, hasLoadRisen, nowUs 
     return isOverload && monitor.lossTicks > TICKS_PER_SECOND ? { waitUntilUs: 0 } : {};
   }
   const isSudden = monitor.lossTicks > 0 && monitor.lossTicks <= 3 && monitor.wasCalmTicks > PROVEN_TICKS;
-  return isSudden && !hasLoadRisen && isOutage(slos, newestPulses(pulses, 1))
+  // An outage that is being repaired may pause and come back.
+  return isSudden && !memory.misses.isSevere && !hasLoadRisen && isOutage(slos, newestPulses(pulses, 1))
     ? { waitUntilUs: nowUs + DRAIN_US }
     : {};
 }

@@ -209,6 +209,14 @@ describe("the guard", () => {
     expect(log.memory().waitUntilUs > log.nowUs).toBe(waits);
   });
 
+  test("does not wait when an outage that is being repaired comes back", () => {
+    const log = openLog();
+    log.pulse(150);
+    log.tune({ kind: "note", study: "size", fields: { misses: { slos: ["answered"], isSevere: true } } });
+    log.pulse(3, OUTAGE);
+    expect(log.memory().waitUntilUs).toBe(0);
+  });
+
   test("lets the controller answer a surge, which hands over if its bound does not help", () => {
     const log = openWithRange();
     log.pulse(50);
