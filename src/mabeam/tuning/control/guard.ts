@@ -156,6 +156,9 @@ function findSituation(tick: Tick): Situation | undefined {
   if (range === undefined || variable === undefined || !isFree(view, variable)) return undefined;
   if (isOverridden(view[TUNING], variable.definition.setting, variableOf(view, range.variable)?.version))
     return undefined;
+  const value = Number(memory.values[range.variable]);
+  // The agents have needed more than the range has, so any move within it would take that away.
+  if (range.sign * (value - range.bound) > 0 && !tick.ignoresBound) return undefined;
   const [short, long] = [
     poolPulses(newestPulses(pulses, 3)),
     poolPulses(newestPulses(pulses, TICKS_PER_SECOND)),
@@ -168,7 +171,7 @@ function findSituation(tick: Tick): Situation | undefined {
     variable,
     range: tick.ignoresBound ? { ...range, bound: range.sign * Infinity } : range,
     start: findRangeStart(view, range),
-    value: Number(memory.values[range.variable]),
+    value,
     control: control?.variable === range.variable && control.sign === range.sign ? control : undefined,
     anchor: monitor.anchor ?? control?.anchor ?? null,
     cure: memory.cure,

@@ -217,6 +217,15 @@ describe("the guard", () => {
     expect(log.memory().waitUntilUs).toBe(0);
   });
 
+  test("does not let the controller pull an agreed value that is beyond the bound back into the range", () => {
+    const log = openWithRange();
+    log.force("size", 32);
+    // As after a repair, the guard has no earlier value to go back to.
+    log.tune({ kind: "note", study: "size", fields: { values: { size: 32 }, earlier: [] } });
+    log.pulse(50);
+    expect(log.pulse(20, { bad: 12 }).filter(({ kind }) => kind === "move")).toEqual([]);
+  });
+
   test("lets the controller answer a surge, which hands over if its bound does not help", () => {
     const log = openWithRange();
     log.pulse(50);

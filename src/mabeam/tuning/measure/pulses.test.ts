@@ -30,6 +30,11 @@ test.each([
   expect(findBacklog(pulsesOf(20, beatAt), { ...USUAL, ...usual }, false)?.load).toBe(load);
 });
 
+test("the capacity in the first tick of a surge allows for the answers that are still to come", () => {
+  const pulses = pulsesOf(20, since(1, { arrived: 100, answered: 18 }));
+  expect(findBacklog(pulses, USUAL, false).answered).toBeCloseTo(200);
+});
+
 test.each([
   ["a steep loss in one tick", since(1, { bad: 5 }), true],
   ["a slight loss in ten", (age, node) => ({ bad: Number((age + node) % 5 > 1) }), true],

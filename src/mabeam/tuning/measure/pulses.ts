@@ -91,6 +91,13 @@ export function isStalled({ load, answered }: Flow, usual: Usual): boolean {
   return 4 * answered < Math.min(load, usual.load);
 }
 
+/** Answers follow a surge one latency late, so its first ticks show only a part of the capacity. */
+function withoutLag(flow: Flow, usual: Usual, ticks: number): Flow {
+  const share = Math.max(1 / 2, 1 - usual.latencyUs / (ticks * PULSE_US));
+  const extra = Math.max(0, flow.answered - usual.load) * (1 / share - 1);
+  return { ...flow, answered: Math.min(flow.answered + extra, (flow.answered + flow.load) / 2) };
+}
+
 /**
  * The shortest stretch of these pulses over which a backlog has grown beyond noise on most nodes. A step in the latency or the load
  * adds to the requests in flight once, and only an overload goes on adding. So the growth counts if the answers have stalled, if they
@@ -112,7 +119,8 @@ export function findBacklog(pulses: readonly AgedPulse[], usual: Usual, isLosing
     const newer = poolPulses(newestPulses(pulses, ticks / 2)).growth;
     const isSteady = isSlower && ticks >= 4 && 4 * Math.min(newer, flow.growth - newer) > flow.growth;
     const hasHadTime = ticks * PULSE_US > usual.latencyUs && 3 * flow.growth > flow.arrived;
-    if (isSteady || (isSurge && (isSlower || hasHadTime)) || isStalled(flow, usual)) return flow;
+    if (isSurge && (isSlower || hasHadTime)) return ticks <= 2 ? withoutLag(flow, usual, ticks) : flow;
+    if (isSteady || isStalled(flow, usual)) return flow;
   }
   return undefined;
 }
