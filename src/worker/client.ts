@@ -261,7 +261,7 @@ async function reopen(memory: Memory, options: ClientOptions, untilUs?: number):
 
 /** The request that reopens the run from its last known state. */
 function requestOf({ run, timeline, inputs }: Memory, opened: OpenRequest, untilUs?: number): OpenRequest {
-  const { branches: _made, ...rest } = opened;
+  const { branches: _made, replayMaxUs: _onlyAtFirst, ...rest } = opened;
   const seekUs = Math.max(0, untilUs ?? run?.nowUs ?? opened.seekUs);
   const branches = knownBranches(timeline, inputs, untilUs);
   const endUs = branches === undefined ? seekUs : (untilUs ?? Number.POSITIVE_INFINITY);

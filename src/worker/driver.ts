@@ -44,6 +44,8 @@ export interface DriverOptions {
   readonly untilUs: number | undefined;
   readonly branches?: BranchesRequest | undefined;
   readonly id?: string | undefined;
+  /** Takes the new timeline to a checkpoint on the way to `seekUs`, or to the end of the first of `branches`. */
+  readonly resume?: ((timeline: Timeline) => void) | undefined;
   /** In place of the scenario's memory budget for checkpoints. */
   readonly budgetBytes?: number | undefined;
 }
@@ -98,6 +100,7 @@ export class Driver {
       ...(options.budgetBytes !== undefined && { budgetBytes: options.budgetBytes }),
       isUnattended: () => this.#clock() - this.#usedAtMs > UNATTENDED_AFTER_MS,
     });
+    options.resume?.(this.timeline);
     this.#pacer = createPacer(options.speed);
     this.#rate = createRate(options.clock);
     this.#untilUs = options.untilUs ?? Number.POSITIVE_INFINITY;

@@ -60,6 +60,8 @@ export interface Opened {
   readonly specs: DeclaredParameters;
   /** Set if the request or the user's code asks for a behaviour that is gone. */
   readonly note?: string | undefined;
+  /** Set if the run opens before its `seekUs`, because of `replayMaxUs`. */
+  readonly isEarlier?: true;
 }
 
 /** What run to open. `inputs` replays interventions; `seekUs` runs (at full speed, in slices) up to that moment. */
@@ -68,6 +70,8 @@ export interface OpenRequest extends RunSettings {
   readonly seed: number;
   readonly inputs: readonly InputRecord[];
   readonly seekUs: number;
+  /** If this much would have to be replayed, the run opens at its latest saved checkpoint instead, or at its start. */
+  readonly replayMaxUs?: number;
   /** Until the run is at `seekUs`, frames have its progress and nothing of the moments on the way. */
   readonly showsOnlyProgress?: boolean;
   /** Pause by itself when this virtual time is reached. */

@@ -49,7 +49,14 @@ import {
   type Transport,
   type WorkerApi,
 } from "./protocol.ts";
-import { createTicker, type HostOptions, type NextSlice, type Ticker } from "./ticker.ts";
+import {
+  createTicker,
+  type HostOptions,
+  type NextSlice,
+  type ResumeCache,
+  type Resumption,
+  type Ticker,
+} from "./ticker.ts";
 import { codeIn } from "./user-code.ts";
 import { loadView } from "./views/index.ts";
 
@@ -73,6 +80,9 @@ export class RunHost implements WorkerApi {
   readonly #ticker: Ticker;
   readonly #backgroundTicker: Ticker;
   #driver: Driver | undefined;
+  #resumeCache: Promise<ResumeCache | undefined> | undefined;
+  /** Counts the requests to open a run. `shown` is that of the driver's run. */
+  readonly #opens = { asked: 0, shown: 0 };
   /** When the first action of the newest press took effect. Undefined while none of its actions has been accepted. */
   #pressUs: number | undefined;
   #port: MessagePort | undefined;
@@ -106,7 +116,8 @@ export class RunHost implements WorkerApi {
   }
 
   async open(request: OpenRequest, views: readonly MountRequest[] = []): Promise<Reply<Opened>> {
-    const { branches } = request;
+    const turn = ++this.#opens.asked;
+    const { branches, replayMaxUs = Number.POSITIVE_INFINITY } = request;
     const inputs = branches?.plans[0]?.inputs ?? request.inputs;
     // Fetched beside the scenario; after a failure, mounting tries again.
     const areViewsLoaded = loadViews(views);
@@ -117,7 +128,17 @@ export class RunHost implements WorkerApi {
     // Only a later run's page mounts its view itself, and so learns of a failure.
     const isFirst = this.#driver === undefined && codeIn(request.parameters) === undefined;
     if (isFirst && (await areViewsLoaded) === false) return refuse(NOT_LOADED);
-    this.#driver = this.#drive(run.value, request);
+    const cache = this.#options.openResumeCache?.(run.value);
+    const untilUs = branches?.plans[0]?.frontierUs ?? request.seekUs;
+    const found = cache !== undefined && untilUs > 0 ? await (await cache)?.find(untilUs) : undefined;
+    const isOvertaken = turn < this.#opens.shown;
+    void (isOvertaken ? cache : this.#resumeCache)?.then((left) => left?.close(false));
+    if (isOvertaken) return refuse("Another run was opened meanwhile.");
+    this.#opens.shown = turn;
+    this.#resumeCache = cache;
+    const fromUs = found?.nowUs ?? 0;
+    const isEarlier = request.seekUs - fromUs >= replayMaxUs;
+    this.#driver = this.#drive(run.value, isEarlier ? { ...request, seekUs: fromUs } : request, found);
     this.#options.cacheCheckpoints?.(this.#driver.timeline);
     this.#frames.reset();
     this.#pacer = new FramePacer(this.#options.clock);
@@ -127,17 +148,17 @@ export class RunHost implements WorkerApi {
     this.#answer();
     const { parameters: specs, namedInCode } = run.value.world.scenario;
     const note = retiredParametersNote(specs, { ...namedInCode, ...request.parameters });
-    return { ok: true, value: { specs, note } };
+    return { ok: true, value: { specs, note, ...(isEarlier && { isEarlier }) } };
   }
 
-  #drive(run: Run, request: OpenRequest): Driver {
+  #drive(run: Run, request: OpenRequest, found: Resumption | undefined): Driver {
     const { playing, seekUs, showsOnlyProgress, untilUs, speed, branches, id } = request;
     this.#halted = false;
     const { clock, budgetBytes } = this.#options;
     const { defaultSpeed } = run.world.scenario;
     run.world.flights.recording = true;
     const start = { speed: speed ?? defaultSpeed, playing, seekUs, showsOnlyProgress, untilUs };
-    return new Driver({ run, clock, budgetBytes, branches, id, ...start });
+    return new Driver({ run, clock, budgetBytes, branches, id, resume: found?.resume, ...start });
   }
 
   async transport(command: Transport): Promise<Reply> {
@@ -277,6 +298,8 @@ export class RunHost implements WorkerApi {
     const goesOn = !this.#halted && this.#guarded(() => this.#tick()) === true;
     // Nothing that a view shows changes between the slices of a hash.
     if (!(wasHashing && this.#driver?.isHashDue)) this.#guarded(() => this.#post());
+    const timeline = this.#halted ? undefined : this.#driver?.timeline;
+    void this.#resumeCache?.then((cache) => timeline && cache?.offer(timeline, !goesOn));
     if (!goesOn) return "on_wake";
     return this.#driver?.isOverBudget === true ? "now" : "next_frame";
   }
@@ -331,6 +354,7 @@ export class RunHost implements WorkerApi {
 
   async #halt(error: unknown): Promise<void> {
     this.#halted = true;
+    void this.#resumeCache?.then((cache) => cache?.close(true));
     const world = this.#driver?.run.world;
     // Without a network the report goes without the last events.
     const describer = await prefetchCode(() => import("./last-events.ts"));

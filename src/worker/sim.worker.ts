@@ -4,14 +4,16 @@
  */
 
 import { expose } from "comlink";
+import type { Run } from "#analysis/run/run.ts";
 import type { Timeline } from "#analysis/timeline/timeline.ts";
 import { loadCode, prefetchCode } from "./load-code.ts";
 import { loadSimd } from "./load-simd.ts";
 import { loadResource } from "./resources.ts";
 import { RunHost } from "./run-host.ts";
-import { createYield } from "./ticker.ts";
+import { createYield, type ResumeCache } from "./ticker.ts";
 
 const clock = (): number => performance.now();
+const defer = (callback: () => void, delayMs: number): void => void setTimeout(callback, delayMs);
 
 /** A figure's run is short, so it needs no disk, and no more memory for checkpoints than the dashboard has beside its disk. */
 const FIGURE_BUDGET_BYTES = 8 * 1024 * 1024;
@@ -25,6 +27,13 @@ async function cacheCheckpoints(timeline: Timeline): Promise<void> {
   newest = timeline;
   const code = await prefetchCode(() => import("./checkpoint-cache/in-worker.ts"));
   if (timeline === newest) code?.cacheOnDisk(timeline, clock);
+}
+
+/** The name of this script has a hash of all the worker's code and data, except on the development server. */
+async function openResumeCache(run: Run): Promise<ResumeCache | undefined> {
+  if (!import.meta.env.PROD || globalThis.navigator?.storage === undefined) return undefined;
+  const code = await prefetchCode(() => import("./checkpoint-cache/in-worker.ts"));
+  return code && new code.RunResumeCache(run, { build: import.meta.url, clock, defer });
 }
 
 /** Buffers the messages that arrive while the job's code loads, and dispatches them afterwards. */
@@ -48,8 +57,10 @@ else {
     new RunHost({
       clock,
       loadResource,
-      defer: (callback, delayMs) => void setTimeout(callback, delayMs),
-      ...(self.name === "figure" ? { budgetBytes: FIGURE_BUDGET_BYTES } : { cacheCheckpoints }),
+      defer,
+      ...(self.name === "figure"
+        ? { budgetBytes: FIGURE_BUDGET_BYTES }
+        : { cacheCheckpoints, openResumeCache }),
       yieldTo: createYield(),
     }),
   );

@@ -1,6 +1,23 @@
 /** Runs work in slices, so that the worker can answer requests in between: one per frame, or without a pause while work is overdue. */
 
+import type { Run } from "#analysis/run/run.ts";
 import type { Timeline } from "#analysis/timeline/timeline.ts";
+
+/** The checkpoints of one run that outlive the worker. */
+export interface ResumeCache {
+  /** The latest usable one up to this time. The run must be at its start, and stays there. */
+  find(untilUs: number): Promise<Resumption | undefined>;
+  /** To be called after each slice. It saves a checkpoint if one is due. */
+  offer(timeline: Timeline, isPaused: boolean): void;
+  /** With `isFaulty`, the run's checkpoints are deleted, so that it is replayed when it is next opened. */
+  close(isFaulty: boolean): Promise<void>;
+}
+
+export interface Resumption {
+  readonly nowUs: number;
+  /** Takes the run's new timeline to the checkpoint. */
+  readonly resume: (timeline: Timeline) => void;
+}
 
 export interface HostOptions {
   /** Wall clock in milliseconds; only budgets and rates read it. */
@@ -9,6 +26,8 @@ export interface HostOptions {
   readonly defer: (callback: () => void, delayMs: number) => void;
   /** Called for each run that is opened. Without it, all checkpoints stay in memory. */
   readonly cacheCheckpoints?: (timeline: Timeline) => void;
+  /** Called for each run that is opened. Without a cache, the run is replayed from its start. */
+  readonly openResumeCache?: (run: Run) => Promise<ResumeCache | undefined>;
   /** In place of the scenario's memory budget for checkpoints. */
   readonly budgetBytes?: number;
   /** Calls back after the messages that are waiting; see `createYield`. Without it, `defer` is used. */

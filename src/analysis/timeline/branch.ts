@@ -114,6 +114,11 @@ class Density {
     return this.#counts;
   }
 
+  restore(binUs: number, counts: readonly number[]): void {
+    this.binUs = binUs;
+    this.#counts = counts.slice();
+  }
+
   /** Where the bin of `nowUs` ends: events should be noted at least once per bin. */
   binEndUs(nowUs: number): number {
     return (Math.floor(nowUs / this.binUs) + 1) * this.binUs;

@@ -204,7 +204,7 @@ export class Recorder {
   /** Takes a checkpoint if enough has been done since the last one. */
   afterWork(branch: Branch, previous: Place | undefined, isOpening: boolean): void {
     const { interval } = this.#options;
-    const gap = this.#work() - (previous?.work ?? 0);
+    const gap = this.work() - (previous?.work ?? 0);
     if (gap < Math.max(interval, COST_SHARE * this.#cost())) return;
     if (isOpening && gap < OPENING_SPACING * interval) return;
     const now = momentOf(this.#run);
@@ -221,14 +221,14 @@ export class Recorder {
   #store(branch: Branch): boolean {
     if (!this.cache?.isDue(branch, this.#run.world.nowUs) || this.#isTooLarge()) return false;
     this.#trimmer?.trimTails();
-    return this.cache.add(branch, markPlace(this.#run, this.#work()));
+    return this.cache.add(branch, markPlace(this.#run, this.work()));
   }
 
   /** Takes a temporary checkpoint if enough work has been replayed since the last one. */
   afterReplay(branch: Branch, previous: Place | undefined): void {
     if (this.#off !== null) return;
     const gap = Math.max(this.#options.interval * NEAR_SHARE, NEAR_COST_SHARE * this.#cost());
-    this.#near.leave(this.#run, branch, previous, { work: this.#work(), gap });
+    this.#near.leave(this.#run, branch, previous, { work: this.work(), gap });
   }
 
   /** The latest temporary checkpoint that satisfies the predicate. */
@@ -241,7 +241,7 @@ export class Recorder {
     if (this.#isTooLarge()) return;
     this.#trimmer?.trimTails();
     const startedAt = this.#options.meter();
-    const checkpoint = markPlace(this.#run, this.#work());
+    const checkpoint = markPlace(this.#run, this.work());
     this.#costs = [this.#options.meter() - startedAt, ...this.#costs].slice(0, COSTS_KEPT);
     const weighed = this.#weigh(checkpoint, previous, this.#newestBytes);
     this.#newestBytes = previous === undefined ? undefined : weighed.stateBytes;
@@ -280,7 +280,8 @@ export class Recorder {
     return this.#costs.length === 0 ? 0 : Math.min(...this.#costs);
   }
 
-  #work(): number {
+  /** From the start of the run to the present moment. */
+  work(): number {
     return this.#workThen + this.#options.meter() - this.#since;
   }
 

@@ -23,6 +23,7 @@ import {
   type Checkpoint,
   isBefore,
   type Moment,
+  markPlace,
   momentOf,
   type Place,
   type StoredCheckpoint,
@@ -45,6 +46,14 @@ const INTERVAL_EVENTS = 2_000;
 export interface Move {
   readonly target: Target;
   readonly onArrival?: () => void;
+}
+
+/** The furthest moment of the first branch, with all that the timeline has recorded on the way there. */
+export interface SavedFrontier {
+  readonly checkpoint: Checkpoint;
+  readonly binUs: number;
+  readonly counts: readonly number[];
+  readonly marks: readonly Mark[];
 }
 
 export class Timeline {
@@ -90,6 +99,35 @@ export class Timeline {
   /** From now on, most checkpoints go to this cache. */
   attachCache(cache: CheckpointCache): void {
     this.#recorder.cache = cache;
+  }
+
+  /** From the start of the run to the present moment, in the unit of the meter. */
+  get work(): number {
+    return this.#recorder.work();
+  }
+
+  get canSaveFrontier(): boolean {
+    return this.#branch.parent === undefined && !this.isPast && this.recording().off === null;
+  }
+
+  /** The checkpoint has the whole trace, because a new run has no older records to keep. */
+  saveFrontier(): SavedFrontier {
+    const { run } = this;
+    pushFrontier(this.#branch, run);
+    this.rest();
+    const { capture, ...place } = markPlace(run, this.work);
+    const traces = run.world.nodes.map(({ trace }) => trace.tail(Number.POSITIVE_INFINITY));
+    const { density, marks } = this.#branch;
+    const checkpoint = { ...place, capture: { ...capture, traces } };
+    return { checkpoint, binUs: density.binUs, counts: density.counts.slice(), marks };
+  }
+
+  /** Takes a new timeline to the frontier that an earlier one has saved, of a run with the same inputs up to there. */
+  resumeAt({ checkpoint, binUs, counts, marks }: SavedFrontier): void {
+    this.#restore(checkpoint, undefined);
+    this.#branch.frontier = frontierOf(this.run);
+    this.#branch.density.restore(binUs, counts);
+    this.#branch.marks = marks;
   }
 
   /** Runs up to `goalUs` or for `maxEvents` events, whichever comes first; the number of events handled. */

@@ -5,7 +5,7 @@ import type { Pid } from "./term.ts";
 import type { Notice } from "./timing.ts";
 
 /** Stands for every timer in the timed queue; what it sends is in the timer table, under the same handle. */
-export const TIMER = keepIdentity({ kind: "timer" } as const);
+export const TIMER = keepIdentity("timer", { kind: "timer" } as const);
 
 /** A connection was made or lost in the event `causeSeq`. */
 export interface PeerChange {

@@ -12,6 +12,7 @@ import { Disk, type DiskSnapshot } from "./disk.ts";
 import { type ArmedFault, patchModules } from "./fault-points.ts";
 import { Frame } from "./frame.ts";
 import type { Incoming } from "./inbound.ts";
+import { InjectedFailures } from "./injected-failures.ts";
 import { type Later, TIMER } from "./later.ts";
 import { Mailbox } from "./mailbox.ts";
 import type { Node } from "./node.ts";
@@ -62,7 +63,7 @@ export interface NodeSnapshot {
 }
 
 /** The containers in a snapshot. All their state is in public or `private` fields, and they can be constructed without arguments. */
-export const SNAPSHOT_CLASSES = [Process, ProcessParts, Frame, Mailbox, Rows] as const;
+export const SNAPSHOT_CLASSES = [Process, ProcessParts, Frame, Mailbox, Rows, InjectedFailures] as const;
 
 const COUNTERS = [
   "nowUs",

@@ -21,6 +21,7 @@ export {
   tryCall,
 } from "./gen-server/server-call.ts";
 export { enterServer } from "./gen-server/server-enter.ts";
+export { serverLoop } from "./gen-server/server-loop.ts";
 export { abcast, multiCall } from "./gen-server/server-many.ts";
 export type { ServerName } from "./gen-server/server-name.ts";
 export { checkResponse, receiveResponse, sendRequest, waitResponse } from "./gen-server/server-request.ts";

@@ -45,7 +45,7 @@ export type VariablesArgs = {
 };
 
 /** An empty set of tick counters. */
-export const NO_TICKS: { readonly [subject: string]: number } = keepIdentity({});
+export const NO_TICKS: { readonly [subject: string]: number } = keepIdentity("no ticks", {});
 
 /** How often duties are looked at: the leader's tick of F1. */
 export const TICK_US = 200_000;

@@ -57,7 +57,7 @@ test("an array that has grown since the base is copied again", () => {
 });
 
 test("what cannot be copied stays itself, and marks pass to copies", () => {
-  const [given, marked, marks] = [{}, { index: 1 }, createMarkSet()];
+  const [given, marked, marks] = [{}, { index: 1 }, createMarkSet("marks of a test")];
   marks.add(marked);
   const kept = [
     new Pid(0, 1, 1),
@@ -65,7 +65,7 @@ test("what cannot be copied stays itself, and marks pass to copies", () => {
     () => 1,
     { run() {} },
     new Error("e"),
-    keepIdentity({}),
+    keepIdentity("constant of a test", {}),
     given,
     1n,
   ];

@@ -1,5 +1,5 @@
 /**
- * Serialises a graph of objects, to be read again by the same thread.
+ * Serialises a graph of objects, to be read again by the same thread, or by another one through `portable.ts`.
  *
  * Plain records, arrays, maps, sets, short typed arrays and the kernel's containers are copied. Everything else is *kept*:
  * it stays in memory, and the bytes name its place in a list. That covers pids, references, symbols, functions, records
@@ -59,7 +59,7 @@ export function encodeGraph(
   keep: Iterable<object>,
   { vectorBytesMin = VECTOR_BYTES_MIN, base }: { vectorBytesMin?: number; base?: Base | undefined } = {},
 ): Encoded & Base {
-  const encoder = new Encoder([...IDENTITIES, ...keep], vectorBytesMin, base);
+  const encoder = new Encoder([...IDENTITIES.values(), ...keep], vectorBytesMin, base);
   encoder.put(root, 0);
   const tables = new TextEncoder().encode(JSON.stringify([[...encoder.strings.keys()], encoder.shapes]));
   const body = encoder.out.written();
@@ -200,7 +200,7 @@ class Encoder {
     for (let i = 0; i < MARK_SETS.length; i++) {
       if (!MARK_SETS[i]?.has(value)) continue;
       this.token(OTHER, MARKED);
-      this.out.integer(i);
+      this.put(MARK_SETS[i], depth);
     }
     this.begin(value, RECORD, this.shapeOf(type, Object.keys(value)));
     for (let i = 0; i < fields.length; i++) this.put(fields[i], depth);
@@ -287,14 +287,15 @@ class Decoder {
   private takeOther(kind: number): unknown {
     const { input } = this;
     if (kind === DOUBLE) return input.double();
+    if (kind === MARKED) {
+      const marks = this.take() as WeakSet<object>;
+      const record = this.take() as object;
+      marks.add(record);
+      return record;
+    }
     const count = input.integer();
     if (kind === TYPED)
       return this.begin(new (TYPED_ARRAYS[count & 7] as VectorType)(input.raw(count >>> 3).buffer));
-    if (kind === MARKED) {
-      const record = this.take() as object;
-      MARK_SETS[count]?.add(record);
-      return record;
-    }
     const collection = this.begin(kind === MAP ? new Map<unknown, unknown>() : new Set<unknown>());
     for (let i = 0; i < count; i++) {
       if (collection instanceof Map) collection.set(this.take(), this.take());

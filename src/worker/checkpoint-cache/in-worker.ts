@@ -1,9 +1,11 @@
-/** Gives the run on screen a checkpoint cache. Only the simulation worker loads this; the sandbox for users' code does not. */
+/** Gives the run on screen its checkpoint caches. Only the simulation worker loads this; the sandbox for users' code does not. */
 
 import type { Timeline } from "#analysis/timeline/timeline.ts";
 import { DiskCache } from "./disk-cache.ts";
 import { OpfsFile } from "./opfs-file.ts";
 import { removeOrphans } from "./slots.ts";
+
+export { RunResumeCache } from "./resume-cache.ts";
 
 /** Nothing announces that another tab has crashed. */
 const SWEEP_EVERY_MS = 30_000;

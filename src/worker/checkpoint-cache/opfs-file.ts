@@ -4,10 +4,8 @@
  */
 
 import type { CacheFile, FileOwner } from "./cache-file.ts";
-import { CHANNEL, lockOf, openFolder, SLOT_BYTES, SLOTS, type SlotMessage } from "./slots.ts";
+import { CHANNEL, hasRoomFor, lockOf, openFolder, SLOT_BYTES, SLOTS, type SlotMessage } from "./slots.ts";
 
-/** The cache never takes the last of the origin's quota. */
-const QUOTA_LEFT_BYTES = 2 * SLOT_BYTES;
 /** Pauses before the next request for a slot. A tab that has given one up leaves it to the tab that asked. */
 const PAUSE_MS = { afterRefusal: 1_000, afterSharing: 5_000 };
 
@@ -75,9 +73,7 @@ export class OpfsFile implements CacheFile {
 
   async #grow(): Promise<boolean> {
     const folder = await openFolder(true);
-    // Safari 16 has no estimate.
-    const { quota = Number.POSITIVE_INFINITY, usage = 0 } = (await navigator.storage.estimate?.()) ?? {};
-    if (quota - usage < SLOT_BYTES + QUOTA_LEFT_BYTES) {
+    if (!(await hasRoomFor(SLOT_BYTES))) {
       if (this.#slots.length === 0) this.#owner.fail("full");
       return false;
     }

@@ -11,6 +11,9 @@ const FOLDER = "checkpoints";
 export const CHANNEL = "mabeam.checkpoints";
 export const SLOTS = Array.from({ length: 16 }, (_, slot) => String(slot));
 export const SLOT_BYTES = PAGE_BYTES * Math.floor(CACHE_BYTES_MAX / SLOTS.length / PAGE_BYTES);
+export const RESUME_DATABASE = "mabeam.checkpoints";
+/** Checkpoints never take the last of the origin's quota. */
+const QUOTA_LEFT_BYTES = 2 * SLOT_BYTES;
 /** A tab that has not answered by then is hung. */
 const YIELD_WAIT_MS = 10_000;
 
@@ -26,6 +29,12 @@ export async function openFolder(create: boolean): Promise<FileSystemDirectoryHa
   return (await navigator.storage.getDirectory()).getDirectoryHandle(FOLDER, { create });
 }
 
+export async function hasRoomFor(bytes: number): Promise<boolean> {
+  // Safari 16 has no estimate.
+  const { quota = Number.POSITIVE_INFINITY, usage = 0 } = (await navigator.storage.estimate?.()) ?? {};
+  return quota - usage >= bytes + QUOTA_LEFT_BYTES;
+}
+
 /** Removes the files of closed and crashed tabs. */
 export async function removeOrphans(): Promise<void> {
   await removeFiles({ ifAvailable: true });
@@ -36,13 +45,26 @@ export function removeFilesOnLeaving(): void {
   addEventListener("pagehide", () => navigator.serviceWorker?.controller?.postMessage("closed"));
 }
 
-/** Makes every tab give up its checkpoints on disk, and removes their files. False if there were none. It never rejects. */
+/** Makes every tab give up its checkpoints on disk, and removes their files and their database. False if there were none. It never rejects. */
 export async function freeCheckpointFiles(): Promise<boolean> {
   const channel = new BroadcastChannel(CHANNEL);
   const askTabs = (): void => channel.postMessage({ kind: "yield" } satisfies SlotMessage);
-  const found = await removeFiles({ signal: AbortSignal.timeout(YIELD_WAIT_MS) }, askTabs);
+  const [found, hadDatabase] = await Promise.all([
+    removeFiles({ signal: AbortSignal.timeout(YIELD_WAIT_MS) }, askTabs),
+    deleteResumeDatabase(),
+  ]);
   channel.close();
-  return found > 0;
+  return found > 0 || hadDatabase;
+}
+
+/** Deletes the checkpoints that survive a reload. The runs that are open save no more. False if there was no database. */
+export function deleteResumeDatabase(): Promise<boolean> {
+  return new Promise<boolean>((resolve, reject) => {
+    const request = indexedDB.deleteDatabase(RESUME_DATABASE);
+    request.onsuccess = (event) => resolve((event as IDBVersionChangeEvent).oldVersion > 0);
+    request.onerror = reject;
+    AbortSignal.timeout(YIELD_WAIT_MS).onabort = reject;
+  }).catch(() => false);
 }
 
 /** Resolves to the number of files that it has found. */

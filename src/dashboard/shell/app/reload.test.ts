@@ -9,7 +9,7 @@ test("a reload that overtakes a write of the address keeps the run, and one of a
     history.replaceState(stateOnLeaving, "", "#/written-late");
     dispatchEvent(new Event("pagehide"));
     history.replaceState(null, "", "#/before");
-    return [restoreAfterReload(), location.hash, history.state];
+    return [restoreAfterReload()?.isPlaying, location.hash, history.state];
   };
   expect(reload("mabeam:mine")).toEqual([false, "#/now", "mabeam:mine"]);
   expect(reload(null)).toEqual([undefined, "#/before", null]);

@@ -39,8 +39,8 @@ export function saveOnLeaving(resumePoint: () => ResumePoint | undefined): void 
   });
 }
 
-/** Puts the saved moment into the address, and says whether the run was playing. A link that is opened anew is left alone. */
-export function restoreAfterReload(): boolean | undefined {
+/** Puts the saved moment into the address, and returns it. A link that is opened anew is left alone. */
+export function restoreAfterReload(): ResumePoint | undefined {
   const [navigation] = performance.getEntriesByType("navigation") as PerformanceNavigationTiming[];
   // The service worker reloads a broken copy by navigating to another query (tools/build/service-worker.js).
   const isRepaired = new URLSearchParams(location.search).has("updated");
@@ -51,7 +51,7 @@ export function restoreAfterReload(): boolean | undefined {
     const wasOvertaken = navigation?.type === "reload" && saved?.isOwn === true && history.state === null;
     if (saved === null || (saved.address !== location.hash && !wasOvertaken)) return undefined;
     history.replaceState(entryState(saved.runId), "", saved.hash);
-    return saved.isPlaying;
+    return saved;
   } catch {
     return undefined;
   }

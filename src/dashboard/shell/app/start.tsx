@@ -68,7 +68,7 @@ export async function startPage(element: HTMLElement | null): Promise<void> {
   await nextTask();
   const wasUpdated = recoverFromLoadFailures();
   if (import.meta.env.PROD) setTimeout(() => keepOffline(uiStore, update), OFFLINE_AFTER_MS);
-  const wasPlaying = restoreAfterReload();
+  const resumed = restoreAfterReload();
   const bar = createAddressBar(window);
   const { client, session } = createRun(bar);
   keepRuns(session, runStore, uiStore);
@@ -86,7 +86,7 @@ export async function startPage(element: HTMLElement | null): Promise<void> {
   });
   removePlaceholderWhenLive(runStore);
   await nextTask();
-  const opening = holdLink(() => session.begin(wasPlaying));
+  const opening = holdLink(() => session.begin(resumed?.isPlaying, resumed?.watchedUs));
   void listenForDrops(session, opening);
   if (wasUpdated)
     void opening.then(async () =>

@@ -9,7 +9,7 @@
 import { err, ok, type Result } from "#beam/base/index.ts";
 import type { Attachment } from "#worker/attachments/reference.ts";
 import { storeAttachment, storedBytes } from "#worker/attachments/store.ts";
-import { freeCheckpointFiles } from "#worker/checkpoint-cache/slots.ts";
+import { deleteResumeDatabase, freeCheckpointFiles } from "#worker/checkpoint-cache/slots.ts";
 import { uiStore } from "../state/hooks.ts";
 import { addNotice } from "../state/ui-store.ts";
 import { retryUnsaved } from "../storage/stored-text.ts";
@@ -251,6 +251,8 @@ export async function deleteWork(entries: readonly ListEntry[]): Promise<boolean
     pending.delete(key);
   }
   report();
+  // A run's checkpoints may hold rows of its table.
+  if (entries.some(({ item }) => !item.ok || item.value.files.length > 0)) void deleteResumeDatabase();
   const deleting = queue
     .then(() => deleteRecords(ids))
     .then(

@@ -23,11 +23,14 @@ import type { RefuseLink } from "./followed-link.ts";
 import { BEHIND_SCREEN } from "./lab-place.ts";
 import { countOpenRequest, isSameRunAs, watchRun } from "./run-store.ts";
 import type { SessionOptions } from "./session.ts";
+import { LONG_RUN_US } from "./session-address.ts";
 import { addNotice, setParams, showPlayground, type UiState, type UiStore } from "./ui-store.ts";
 import type { Address } from "./url-state.ts";
 
 export interface Opening {
   readonly isPlaying?: boolean | undefined;
+  /** See `ResumePoint`. */
+  readonly watchedUs?: number | undefined;
   /** Where the address comes from, if not from the page itself. The page shows only the progress of such a run's replay. */
   readonly source?: "link" | "journal" | undefined;
   /** Called if the run cannot open, or if the user postpones the decision on its code, but not if the user declines it. */
@@ -62,7 +65,7 @@ async function openRun(
   report: (reply: Reply<unknown>) => boolean,
   opening: Opening = {},
 ): Promise<boolean> {
-  const { isPlaying = address.atUs === null, source, onRefused, onOpened } = opening;
+  const { isPlaying = address.atUs === null, source, onRefused, onOpened, watchedUs } = opening;
   const { client, runStore, uiStore } = options;
   uiStore.getState().codeOffer?.decide(false);
   const isCurrent = watchRun(runStore);
@@ -115,12 +118,14 @@ async function openRun(
   const views = viewsToMount(address, uiStore.getState());
   countOpenRequest(runStore);
   uiStore.setState({ openedLink: source === "link" ? options.readHash() : undefined });
-  const reply = await client.open({ ...requestOf(address, isPlaying, source), ...saved }, views);
+  const watched = watchedUs !== undefined && { seekUs: watchedUs, replayMaxUs: LONG_RUN_US };
+  const reply = await client.open({ ...requestOf(address, isPlaying, source), ...watched, ...saved }, views);
   // A stand-in of the same scenario would fail to download too, and Try again would then open it instead of the link.
   const needsDownload = !reply.ok && isLoadFailure(reply.error) && code === undefined;
   if (!isAccepted(reply)) return isCustomised(address) && !needsDownload && showAnother();
   if (reply.ok) tellWhatMayDiffer(uiStore, address, reply.value);
-  showPage(options, address);
+  // A selected process or event may not exist yet at an earlier moment.
+  showPage(options, reply.ok && reply.value.isEarlier ? { ...address, selection: null } : address);
   onOpened?.();
   return true;
 }

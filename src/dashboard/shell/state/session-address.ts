@@ -36,8 +36,8 @@ const IMPLIED_SCENARIO = "learning-cluster";
 export const DEFAULT_SEED = 42;
 /** Safari refuses more than a hundred address changes in thirty seconds. */
 const ADDRESS_DELAY_MS = 250;
-/** From here on, replaying the landing run takes several seconds. */
-const LONG_RUN_US = 30_000_000;
+/** Replaying this much of the landing run takes several seconds. */
+export const LONG_RUN_US = 30_000_000;
 const NOT_IN_ADDRESS = `${TOO_MANY_INPUTS} The URL no longer tracks this run; download the journal to keep it.`;
 
 /** The run that the page opens without a link. */
@@ -65,6 +65,8 @@ export interface ResumePoint {
   readonly hash: string;
   readonly isPlaying: boolean;
   readonly runId?: string | undefined;
+  /** The moment of a run that was only watched. The hash lacks it, because it is not worth a long replay. */
+  readonly watchedUs?: number | undefined;
 }
 
 export interface AddressFollower {
@@ -198,12 +200,8 @@ function resumePointOf(options: SessionOptions): ResumePoint | undefined {
     withoutDemoFrame(currentAddress(options), options.uiStore.getState()),
     options,
   );
-  // The address of a playing run has no moment, and a selected process or event may not exist at the start.
   if (assigns.run.nowUs >= LONG_RUN_US && isUntouchedLanding(address, options))
-    return {
-      hash: writeAddress({ ...address, selection: null }),
-      isPlaying: true,
-    };
+    return { hash: writeAddress(address), isPlaying: true, watchedUs: assigns.run.nowUs };
   return { hash: linkToNow(options), isPlaying: assigns.run.playing, runId: opened?.id };
 }
 

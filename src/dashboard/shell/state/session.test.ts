@@ -723,7 +723,7 @@ test.each([
   ["with an action", true, { inputs: [{ atUs: 1, action: { kind: "crash_node", target: "n1" } }] }],
   ["with a branch", true, { branchOrder: ["main", "other"] }],
 ])(
-  "a reload of a landing run %s returns to its moment: %s",
+  "a reload of a landing run %s returns to its moment even without a checkpoint: %s",
   (_, returns, { run, set, inputs = [], branchOrder = ["main"] }) => {
     const settings = { parameters: { ...LANDING_RUN.parameters, ...set } };
     const { session, client, runStore, show } = setUp();
@@ -731,6 +731,7 @@ test.each([
     runStore.setState({ connection: { kind: "live" }, assigns: { timeline: { branchOrder } } });
     show({ ...LANDING_RUN, playing: true, nowUs: 90_000_000, ...run });
     expect(session.resumePoint().hash.includes("&t=")).toBe(returns);
+    expect(session.resumePoint().watchedUs).toBe(returns ? undefined : 90_000_000);
     expect(session.resumePoint().isPlaying).toBe(run?.playing ?? true);
   },
 );

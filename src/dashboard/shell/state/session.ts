@@ -78,8 +78,8 @@ export interface SessionOptions {
 type RunChange = Partial<Pick<Address, "scenario" | "seed" | "parameters">>;
 
 export interface Session {
-  /** Starts the worker and opens the run of the address bar. `isPlaying`: it plays on from the address's moment. */
-  begin(isPlaying?: boolean): Promise<void>;
+  /** Starts the worker and opens the run of the address bar. `isPlaying`: it plays on from the address's moment. See `ResumePoint`. */
+  begin(isPlaying?: boolean, watchedUs?: number): Promise<void>;
   /** Opens what the address bar describes; also called when a person edits it or pastes a link. */
   openAddressBar(): Promise<void>;
   /** Handles Back and Forward. Within the same run, only page and selection change. */
@@ -134,7 +134,8 @@ export function createSession(options: SessionOptions): Session {
   const markAction = createPressMarker();
   const act: Session["act"] = (...args) => afterSeek(options, async () => report(await client.act(...args)));
   const session: Session = {
-    begin: (isPlaying) => follower.begin((refuse) => begin(options, openers, refuse, isPlaying)),
+    begin: (isPlaying, watchedUs) =>
+      follower.begin((refuse) => begin(options, openers, refuse, { isPlaying, watchedUs })),
     openAddressBar: () =>
       follower.catchUp((refuse) => {
         uiStore.setState(standing(readBar(options).address));
@@ -287,7 +288,7 @@ async function begin(
   options: SessionOptions,
   { open, openRunOfBar, tellAboutLink }: ReturnType<typeof openersOf>,
   refuse: RefuseLink,
-  isPlaying?: boolean,
+  resumed: Pick<Opening, "isPlaying" | "watchedUs">,
 ): Promise<void> {
   const { client, runStore, uiStore } = options;
   // Apply the link's UI settings before the first frame, so that nothing is rendered only to be replaced.
@@ -297,7 +298,7 @@ async function begin(
   // A scenario of the catalog is opened without waiting for the handshake.
   const opening =
     problems.length === 0
-      ? open({ ...address, runId: options.readRunId?.() }, { source: "link", isPlaying, onRefused: refuse })
+      ? open({ ...address, runId: options.readRunId?.() }, { source: "link", ...resumed, onRefused: refuse })
       : undefined;
   const hello = await starting;
   if (!hello.ok) return;

@@ -17,7 +17,7 @@ import { hasSameDigest } from "./equal-entry.ts";
 import { raftChecker } from "./raft-checker.ts";
 
 /** Snapshots that were verified when taken, or that a server started with. They may be installed at any later time, in any branch. */
-const taken = createMarkSet<Snapshot>();
+const taken = createMarkSet<Snapshot>("verified snapshots");
 
 export const snapshotFidelity = raftChecker(
   {
