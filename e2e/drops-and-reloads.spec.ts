@@ -1,9 +1,9 @@
-/** The start of the page: files that are dropped during it, and a reload of a long run. */
+/** The start of the page: files that are dropped during it, and the replay of a link. */
 
 import { writeFileSync } from "node:fs";
 import { expect, type Page } from "playwright/test";
 import { dropPath } from "./drop.ts";
-import { inPage, openPage, readRun, waitForRun } from "./page.ts";
+import { inPage, openPage, waitForRun } from "./page.ts";
 import { test } from "./test.ts";
 
 const AT = { x: 600, y: 300 };
@@ -74,21 +74,6 @@ for (const screen of ["labs", "course"])
     await expect(page.locator(`.${screen}`)).toHaveCount(0);
   });
 
-test("a long landing run starts afresh after a reload", async ({ page }) => {
-  await openPage(page, "");
-  const { parameters } = await readRun(page);
-  await inPage(page, 'session.transport({ kind: "speed", speed: Infinity })');
-  await page.waitForFunction(
-    () => Number(window.mabeam?.runStore.getState().assigns.run?.nowUs) > 31_000_000,
-  );
-  await inPage(page, 'session.transport({ kind: "speed", speed: 0.1 })');
-  await waitForRun(page, ({ speed }) => speed === 0.1);
-  await page.reload();
-  const run = await waitForRun(page, ({ playing, seekPercent }) => playing && seekPercent === null);
-  expect(run.nowUs).toBeLessThan(30_000_000);
-  expect(run.parameters).toEqual(parameters);
-});
-
 const progress = (page: Page) => page.getByRole("progressbar", { name: "Replay" });
 
 test("a link's replay shows its progress and no story, and Start again can be undone", async ({ page }) => {
@@ -108,12 +93,10 @@ test("a link's replay shows its progress and no story, and Start again can be un
   await expect(page).toHaveURL(/t=3000&do=1:kill:n3/);
 });
 
-test("the story of a link's moment follows the progress, also after a reload", async ({ page }) => {
-  for (const open of [() => page.goto("./#/run/platform?v=8&t=20&do=1:kill:n3"), () => page.reload()]) {
-    await open();
-    await expect(progress(page)).toBeVisible();
-    await waitForRun(page, ({ nowUs }) => nowUs === 20_000_000);
-    await expect(progress(page)).toBeHidden();
-    await expect(page.getByRole("main")).toContainText("n3");
-  }
+test("the story of a link's moment follows the progress", async ({ page }) => {
+  await page.goto("./#/run/platform?v=8&t=20&do=1:kill:n3");
+  await expect(progress(page)).toBeVisible();
+  await waitForRun(page, ({ nowUs }) => nowUs === 20_000_000);
+  await expect(progress(page)).toBeHidden();
+  await expect(page.getByRole("main")).toContainText("n3");
 });

@@ -22,6 +22,7 @@ import { retiredParametersNote } from "#beam/world/migration.ts";
 import { withoutPress } from "#beam/world/press.ts";
 import type { ViewName } from "./assigns/views.ts";
 import type { PlannedInput } from "./check-plan.ts";
+import type { ResumeCache, Resumption } from "./checkpoint-cache/resume-cache.ts";
 import { Driver } from "./driver.ts";
 import { FramePacer } from "./frame-pacing.ts";
 import { createFrames, type Frames } from "./frames.ts";
@@ -49,14 +50,7 @@ import {
   type Transport,
   type WorkerApi,
 } from "./protocol.ts";
-import {
-  createTicker,
-  type HostOptions,
-  type NextSlice,
-  type ResumeCache,
-  type Resumption,
-  type Ticker,
-} from "./ticker.ts";
+import { createTicker, type HostOptions, type NextSlice, type Ticker } from "./ticker.ts";
 import { codeIn } from "./user-code.ts";
 import { loadView } from "./views/index.ts";
 

@@ -6,11 +6,12 @@
 import { expose } from "comlink";
 import type { Run } from "#analysis/run/run.ts";
 import type { Timeline } from "#analysis/timeline/timeline.ts";
+import type { ResumeCache } from "./checkpoint-cache/resume-cache.ts";
 import { loadCode, prefetchCode } from "./load-code.ts";
 import { loadSimd } from "./load-simd.ts";
 import { loadResource } from "./resources.ts";
 import { RunHost } from "./run-host.ts";
-import { createYield, type ResumeCache } from "./ticker.ts";
+import { createYield } from "./ticker.ts";
 
 const clock = (): number => performance.now();
 const defer = (callback: () => void, delayMs: number): void => void setTimeout(callback, delayMs);
@@ -33,7 +34,7 @@ async function cacheCheckpoints(timeline: Timeline): Promise<void> {
 async function openResumeCache(run: Run): Promise<ResumeCache | undefined> {
   if (!import.meta.env.PROD || globalThis.navigator?.storage === undefined) return undefined;
   const code = await prefetchCode(() => import("./checkpoint-cache/in-worker.ts"));
-  return code && new code.RunResumeCache(run, { build: import.meta.url, clock, defer });
+  return code && new code.ResumeCache(run, { build: import.meta.url, clock, defer });
 }
 
 /** Buffers the messages that arrive while the job's code loads, and dispatches them afterwards. */

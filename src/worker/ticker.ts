@@ -2,22 +2,7 @@
 
 import type { Run } from "#analysis/run/run.ts";
 import type { Timeline } from "#analysis/timeline/timeline.ts";
-
-/** The checkpoints of one run that outlive the worker. */
-export interface ResumeCache {
-  /** The latest usable one up to this time. The run must be at its start, and stays there. */
-  find(untilUs: number): Promise<Resumption | undefined>;
-  /** To be called after each slice. It saves a checkpoint if one is due. */
-  offer(timeline: Timeline, isPaused: boolean): void;
-  /** With `isFaulty`, the run's checkpoints are deleted, so that it is replayed when it is next opened. */
-  close(isFaulty: boolean): Promise<void>;
-}
-
-export interface Resumption {
-  readonly nowUs: number;
-  /** Takes the run's new timeline to the checkpoint. */
-  readonly resume: (timeline: Timeline) => void;
-}
+import type { ResumeCache } from "./checkpoint-cache/resume-cache.ts";
 
 export interface HostOptions {
   /** Wall clock in milliseconds; only budgets and rates read it. */

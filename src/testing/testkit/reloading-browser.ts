@@ -5,7 +5,7 @@ import * as fakes from "fake-indexeddb";
 import { expect, onTestFinished, vi } from "vitest";
 import type { Timeline } from "#analysis/timeline/timeline.ts";
 import type { ViewName } from "#worker/assigns/views.ts";
-import { RunResumeCache } from "#worker/checkpoint-cache/resume-cache.ts";
+import { ResumeCache } from "#worker/checkpoint-cache/resume-cache.ts";
 import { listEntries, openStore, type StoredEntry } from "#worker/checkpoint-cache/resume-store.ts";
 import type { OpenRequest, Transport } from "#worker/protocol.ts";
 import { RunHost } from "#worker/run-host.ts";
@@ -60,7 +60,7 @@ export async function visit(
           timeline = opened;
         },
         openResumeCache: async (run) =>
-          build === null ? undefined : new RunResumeCache(run, { ...options, build }),
+          build === null ? undefined : new ResumeCache(run, { ...options, build }),
       }),
     { msPerReading },
   );

@@ -5,7 +5,7 @@ import { DiskCache } from "./disk-cache.ts";
 import { OpfsFile } from "./opfs-file.ts";
 import { removeOrphans } from "./slots.ts";
 
-export { RunResumeCache } from "./resume-cache.ts";
+export { ResumeCache } from "./resume-cache.ts";
 
 /** Nothing announces that another tab has crashed. */
 const SWEEP_EVERY_MS = 30_000;

@@ -11,7 +11,6 @@ import { isBefore, type Place, type StoredCheckpoint } from "#analysis/timeline/
 import type { SavedFrontier, Timeline } from "#analysis/timeline/timeline.ts";
 import { assert } from "#beam/base/index.ts";
 import { needsConsole } from "#beam/world/console.ts";
-import type { HostOptions, ResumeCache, Resumption } from "../ticker.ts";
 import { type Packed, packState, type Scope, unpackState, writeCanonical } from "./portable.ts";
 import {
   listEntries,
@@ -35,12 +34,20 @@ const SPREAD_MAX = 6;
 /** Opening the database waits while a hung tab blocks its deletion. */
 const OPEN_WAIT_MS = 3_000;
 
-export interface ResumeOptions extends Pick<HostOptions, "clock" | "defer"> {
+export interface ResumeOptions {
+  readonly clock: () => number;
+  readonly defer: (callback: () => void, delayMs: number) => void;
   /** Differs between any two builds of the worker. */
   readonly build: string;
 }
 
-export class RunResumeCache implements ResumeCache {
+export interface Resumption {
+  readonly nowUs: number;
+  /** Takes the run's new timeline to the checkpoint. */
+  readonly resume: (timeline: Timeline) => void;
+}
+
+export class ResumeCache {
   readonly #run: Run;
   readonly #options: ResumeOptions;
   /** It has the inputs that the run was opened with, which the first branch keeps. */
@@ -57,6 +64,7 @@ export class RunResumeCache implements ResumeCache {
     this.#scope = { code: run.world.code, inputs: run.world.inputs.slice() };
   }
 
+  /** The latest usable checkpoint up to this time. The run must be at its start, and stays there. */
   async find(untilUs: number): Promise<Resumption | undefined> {
     const late = new Promise<undefined>((resolve) =>
       this.#options.defer(() => resolve(undefined), OPEN_WAIT_MS),
@@ -85,6 +93,7 @@ export class RunResumeCache implements ResumeCache {
     return undefined;
   }
 
+  /** To be called after each slice of work. It saves a checkpoint if one is due. */
   offer(timeline: Timeline, isPaused: boolean): void {
     const { steps, nowUs } = this.#run.world;
     const gapMs = timeline.work - this.#savedWorkMs;
@@ -98,6 +107,7 @@ export class RunResumeCache implements ResumeCache {
     }, REST_MS);
   }
 
+  /** With `isFaulty`, the run's checkpoints are deleted, so that it is replayed when it is next opened. */
   async close(isFaulty: boolean): Promise<void> {
     this.#isClosed = true;
     const store = await this.#store;
