@@ -1,4 +1,4 @@
-// The start of the installed `mabeam elixir` and `mabeam iex`, against that of the real programs.
+// The start of the installed `mabeam elixir`, against that of the real program.
 import { delimiter } from "node:path";
 import { referenceElixirFolder } from "../../../../../tools/programs/elixir.mjs";
 import { measurePairs } from "../../../commands/measuring/pairs.ts";
@@ -14,21 +14,15 @@ export const BENCHMARK = {
   title: `processor time of one expression, × real Elixir's, as the median of ${PAIRS} alternating pairs`,
   needs: "package",
   isOwnOnly: true,
-  figures: [
-    { key: "script", title: "`elixir -e`", max: 1.5 },
-    { key: "console", title: "`iex`", max: 1.5 },
-  ],
-  measure: async ({ binary }) => ({
-    script: await measureRatio(binary, ["elixir", "-e", EXPRESSION], ""),
-    console: await measureRatio(binary, ["iex"], `${EXPRESSION}\n`),
-  }),
+  figures: [{ key: "script", title: "`elixir -e`", max: 1.5 }],
+  measure: async ({ binary }) => ({ script: await measureRatio(binary, ["elixir", "-e", EXPRESSION]) }),
 };
 
-/** @type {(binary: string, command: readonly string[], input: string) => Promise<number>} */
-async function measureRatio(binary, command, input) {
+/** @type {(binary: string, command: readonly string[]) => Promise<number>} */
+async function measureRatio(binary, command) {
   const PATH = `${referenceElixirFolder()}${delimiter}${process.env["PATH"]}`;
   const timeMs = (/** @type {readonly string[]} */ words) => {
-    const { ms, stdout } = timeCommand(words, { input, env: { ...process.env, PATH, LC_ALL: "C.UTF-8" } });
+    const { ms, stdout } = timeCommand(words, { env: { ...process.env, PATH, LC_ALL: "C.UTF-8" } });
     if (!stdout.includes("42")) throw new Error(`${words.join(" ")} printed ${JSON.stringify(stdout)}`);
     return ms;
   };

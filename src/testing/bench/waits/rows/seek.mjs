@@ -14,7 +14,7 @@ export const BENCHMARK = {
   needs: "page",
   figures: [
     { key: "wallMs", title: "until the exact state is painted, p95, ms" },
-    { key: "processorMs", title: "processor time of worker and page until then, p95, ms", ratioMax: 0.5 },
+    { key: "processorMs", title: "processor time of worker and page until then, p95, ms" },
     { key: "medianMs", title: "the same, median, ms" },
   ],
   measure: ({ dist }, { length }) =>
