@@ -62,6 +62,7 @@ const workerPackages = [
   "@zip.js/zip.js",
   "read-excel-file",
   "saxen",
+  "idb",
   "valibot",
   "virtual:*",
 ];

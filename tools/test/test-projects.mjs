@@ -24,6 +24,7 @@ const SLOWEST = [
   "checkers-time-travel",
   "nats",
   "feature-pairs",
+  "resumed-runs",
   "manual",
 ].map((name) => `/${name}.long.test.ts`);
 

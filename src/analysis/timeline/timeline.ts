@@ -110,15 +110,14 @@ export class Timeline {
     return this.#branch.parent === undefined && !this.isPast && this.recording().off === null;
   }
 
-  /** The checkpoint has the whole trace, because a new run has no older records to keep. */
+  /** The checkpoint has the whole trace and all flights, because a new run has no older records to keep. */
   saveFrontier(): SavedFrontier {
     const { run } = this;
-    pushFrontier(this.#branch, run);
     this.rest();
     const { capture, ...place } = markPlace(run, this.work);
     const traces = run.world.nodes.map(({ trace }) => trace.tail(Number.POSITIVE_INFINITY));
     const { density, marks } = this.#branch;
-    const checkpoint = { ...place, capture: { ...capture, traces } };
+    const checkpoint = { ...place, capture: { ...capture, traces, flights: run.world.flights.capture(0) } };
     return { checkpoint, binUs: density.binUs, counts: density.counts.slice(), marks };
   }
 
@@ -137,11 +136,21 @@ export class Timeline {
     while (count < maxEvents && run.world.nowUs < goalUs && !run.stopped) {
       const binEndUs = this.#branch.density.binEndUs(run.world.nowUs);
       const untilUs = Math.min(goalUs, binEndUs);
-      const handled = run.advance(untilUs, maxEvents - count);
+      const handled = this.#finishBin(maxEvents - count) || run.advance(untilUs, maxEvents - count);
       this.#afterWork();
       count += handled;
       if (handled === 0 && run.world.nowUs < untilUs) break;
     }
+    return count;
+  }
+
+  /** A slice may end within a bin's last instant. The rest of it counts for that bin too, or the histogram would depend on slices. */
+  #finishBin(maxEvents: number): number {
+    const { run } = this;
+    const { nowUs } = run.world;
+    if (nowUs === 0 || nowUs % this.#branch.density.binUs !== 0) return 0;
+    let count = 0;
+    while (count < maxEvents && run.world.nextTimeUs() <= nowUs && !run.stopped && run.step()) count++;
     return count;
   }
 
@@ -166,7 +175,7 @@ export class Timeline {
     this.#isOpening = isOpening;
     this.#seekUs = target.kind === "time" ? target.us : 0;
     if (target.kind === "time") this.advance(target.us, maxEvents);
-    goTowards(target, this.run, target.kind === "time" ? 1 : maxEvents);
+    if (target.kind !== "time" || this.run.world.nowUs >= target.us) goTowards(target, this.run, maxEvents);
     this.#afterWork();
     this.#seekUs = 0;
     this.#isOpening = false;
@@ -314,6 +323,7 @@ export class Timeline {
   /** Must be called when the run is paused and its hash is up to date. */
   rest(): void {
     const { run } = this;
+    pushFrontier(this.#branch, run);
     this.#recorder.rest();
     if (!this.isPast && run.hashAtUs === run.world.nowUs) this.#branch.hash = run.hash;
   }

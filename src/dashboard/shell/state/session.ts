@@ -134,8 +134,7 @@ export function createSession(options: SessionOptions): Session {
   const markAction = createPressMarker();
   const act: Session["act"] = (...args) => afterSeek(options, async () => report(await client.act(...args)));
   const session: Session = {
-    begin: (isPlaying, watchedUs) =>
-      follower.begin((refuse) => begin(options, openers, refuse, { isPlaying, watchedUs })),
+    begin: (...resumed) => follower.begin((refuse) => begin(options, openers, refuse, resumed)),
     openAddressBar: () =>
       follower.catchUp((refuse) => {
         uiStore.setState(standing(readBar(options).address));
@@ -288,7 +287,7 @@ async function begin(
   options: SessionOptions,
   { open, openRunOfBar, tellAboutLink }: ReturnType<typeof openersOf>,
   refuse: RefuseLink,
-  resumed: Pick<Opening, "isPlaying" | "watchedUs">,
+  [isPlaying, watchedUs]: Parameters<Session["begin"]>,
 ): Promise<void> {
   const { client, runStore, uiStore } = options;
   // Apply the link's UI settings before the first frame, so that nothing is rendered only to be replaced.
@@ -298,7 +297,10 @@ async function begin(
   // A scenario of the catalog is opened without waiting for the handshake.
   const opening =
     problems.length === 0
-      ? open({ ...address, runId: options.readRunId?.() }, { source: "link", ...resumed, onRefused: refuse })
+      ? open(
+          { ...address, runId: options.readRunId?.() },
+          { source: "link", isPlaying, watchedUs, onRefused: refuse },
+        )
       : undefined;
   const hello = await starting;
   if (!hello.ok) return;
