@@ -4,6 +4,7 @@ import { randomBytes } from "node:crypto";
 import { expect, type Page, test } from "playwright/test";
 import type { DiskRecording } from "../src/analysis/timeline/checkpoint-cache.ts";
 import { lockOf, SLOTS } from "../src/worker/checkpoint-cache/slots.ts";
+import { fillStorage } from "./fill-storage.ts";
 import { openPopover } from "./frame.ts";
 import { inPage } from "./page.ts";
 import { openPaused, seek } from "./virtual-time.ts";
@@ -107,15 +108,12 @@ const FIRST_REMOVAL_FAILS = `((prototype, original) => {
   };
 })(FileSystemDirectoryHandle.prototype, FileSystemDirectoryHandle.prototype.removeEntry)`;
 
-test("saved work takes the space of every tab's checkpoints", async ({ page, context, baseURL }) => {
+test("saved work takes the space of every tab's checkpoints", async ({ page, context }) => {
   const other = await context.newPage();
   await openPaused(other, RUN);
   await runUntil(other, hasSome);
   await openPaused(page, "#/run/platform?v=8&t=0.1");
-  const devtools = await context.newCDPSession(page);
-  const origin = new URL(baseURL ?? "").origin;
-  const { usage } = await devtools.send("Storage.getUsageAndQuota", { origin });
-  await devtools.send("Storage.overrideQuotaForOrigin", { origin, quotaSize: usage + 100_000 });
+  await fillStorage(page, "all");
 
   // A file that has only just been closed cannot always be removed at once.
   for (const realm of [page, ...other.workers()]) await realm.evaluate(FIRST_REMOVAL_FAILS);

@@ -3,6 +3,7 @@
 import { randomBytes } from "node:crypto";
 import { expect, type Page } from "playwright/test";
 import { RESUME_DATABASE } from "../src/worker/checkpoint-cache/slots.ts";
+import { fillStorage } from "./fill-storage.ts";
 import { inPage, openPage, readRun, waitForRun } from "./page.ts";
 import { freshTest, test } from "./test.ts";
 
@@ -111,17 +112,13 @@ test("a long landing run goes on after a reload, and starts afresh only without 
 
 freshTest(
   "saved work takes the space of the checkpoints of earlier visits",
-  async ({ page, context, baseURL }) => {
+  async ({ page }) => {
     await openPage(page, LINK);
     await waitUntilSaved(page, 7_000_000);
     await page.reload();
     await waitForRun(page, ({ nowUs }) => nowUs === 9_000_000);
-    const devtools = await context.newCDPSession(page);
-    const origin = new URL(baseURL).origin;
-    const { usageBreakdown } = await devtools.send("Storage.getUsageAndQuota", { origin });
     // Even without the files of rewinding, the table does not fit beside the database.
-    const { usage } = usageBreakdown.find(({ storageType }) => storageType === "indexeddb");
-    await devtools.send("Storage.overrideQuotaForOrigin", { origin, quotaSize: usage + 100_000 });
+  await fillStorage(page, "indexeddb");
 
     // Random, because the browser compresses what it stores.
     const rows = Array.from({ length: 300 }, (_, row) => `${row},${randomBytes(600).toString("hex")}`);
