@@ -220,8 +220,13 @@ export class Recorder {
   /** Writes a checkpoint to the cache if one is due. Returns whether it did. */
   #store(branch: Branch): boolean {
     if (!this.cache?.isDue(branch, this.#run.world.nowUs) || this.#isTooLarge()) return false;
+    return this.cache.add(branch, this.mark());
+  }
+
+  /** A checkpoint of the present moment, to be kept elsewhere. */
+  mark(): Checkpoint {
     this.#trimmer?.trimTails();
-    return this.cache.add(branch, markPlace(this.#run, this.work()));
+    return markPlace(this.#run, this.work());
   }
 
   /** Takes a temporary checkpoint if enough work has been replayed since the last one. */

@@ -23,7 +23,6 @@ import {
   type Checkpoint,
   isBefore,
   type Moment,
-  markPlace,
   momentOf,
   type Place,
   type StoredCheckpoint,
@@ -110,14 +109,19 @@ export class Timeline {
     return this.#branch.parent === undefined && !this.isPast && this.recording().off === null;
   }
 
-  /** The checkpoint has the whole trace and all flights, because a new run has no older records to keep. */
-  saveFrontier(): SavedFrontier {
-    const { run } = this;
-    this.rest();
-    const { capture, ...place } = markPlace(run, this.work);
-    const traces = run.world.nodes.map(({ trace }) => trace.tail(Number.POSITIVE_INFINITY));
+  /**
+   * A paused run's checkpoint has the whole trace and all flights, which its pages show. They triple the cost, so that of a
+   * playing run has only the newest, like any other checkpoint.
+   */
+  saveFrontier(isPaused: boolean): SavedFrontier {
+    const { nodes, flights } = this.run.world;
     const { density, marks } = this.#branch;
-    const checkpoint = { ...place, capture: { ...capture, traces, flights: run.world.flights.capture(0) } };
+    const { capture, ...place } = this.#recorder.mark();
+    const history = isPaused && {
+      traces: nodes.map(({ trace }) => trace.tail(Number.POSITIVE_INFINITY)),
+      flights: flights.capture(0),
+    };
+    const checkpoint = { ...place, capture: { ...capture, ...history } };
     return { checkpoint, binUs: density.binUs, counts: density.counts.slice(), marks };
   }
 

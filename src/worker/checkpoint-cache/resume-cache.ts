@@ -24,7 +24,7 @@ import {
 /** The least work between two checkpoints. Less is replayed about as fast as a checkpoint is read. */
 const GAP_MIN_MS = { paused: 250, playing: 1_000 };
 /** While playing, the work between two checkpoints is at least so many times what one costs. */
-const COST_SHARE = 20;
+const COST_SHARE = 12;
 /** It is also at least this share of all work so far, so that a page that plays for days writes ever less. */
 const AGE_SHARE = 1 / 40;
 /** Longer than the gap between two steps of a held key. */
@@ -53,8 +53,10 @@ export class ResumeCache {
   /** It has the inputs that the run was opened with, which the first branch keeps. */
   readonly #scope: Scope;
   readonly #store = openStore().catch(() => undefined);
-  /** The run's work at the last checkpoint, and what the last two have cost. The lower cost counts. */
+  /** The run's work at the last checkpoint, and at the last one of a pause. */
   #savedWorkMs = 0;
+  #pausedWorkMs = 0;
+  /** What the last two checkpoints have cost. The lower one counts, so that a garbage collection delays nothing. */
   #costsMs: readonly [number, number] = [0, 0];
   #isClosed = false;
 
@@ -79,10 +81,12 @@ export class ResumeCache {
       const saved = state && this.#unpack(state, true);
       if (saved === undefined) continue;
       const { nowUs, work } = entry.place;
+      const { isPause } = entry;
       const spread = thin([...usable, entry]);
       const resume = (timeline: Timeline): void => {
         timeline.resumeAt(saved);
         this.#savedWorkMs = work;
+        if (isPause) this.#pausedWorkMs = work;
         for (const one of spread)
           void (one === entry ? Promise.resolve(state) : read(one)).then(
             (packed) => packed && this.#addStored(timeline, one.place, packed),
@@ -99,11 +103,11 @@ export class ResumeCache {
     const gapMs = timeline.work - this.#savedWorkMs;
     const playingGapMs = Math.max(COST_SHARE * Math.min(...this.#costsMs), AGE_SHARE * timeline.work);
     if (!isPaused && gapMs >= Math.max(GAP_MIN_MS.playing, playingGapMs)) this.#save(timeline, false);
-    if (!isPaused || gapMs < GAP_MIN_MS.paused) return;
+    if (!isPaused) return;
     this.#options.defer(() => {
       const { world } = this.#run;
       const isStill = world.steps === steps && world.nowUs === nowUs;
-      if (isStill && timeline.work - this.#savedWorkMs >= GAP_MIN_MS.paused) this.#save(timeline, true);
+      if (isStill && timeline.work - this.#pausedWorkMs >= GAP_MIN_MS.paused) this.#save(timeline, true);
     }, REST_MS);
   }
 
@@ -125,6 +129,7 @@ export class ResumeCache {
     if (!timeline.canSaveFrontier) return;
     const startedMs = this.#options.clock();
     this.#savedWorkMs = timeline.work;
+    if (isPause) this.#pausedWorkMs = timeline.work;
     this.#write(timeline, isPause).catch(() => undefined);
     this.#costsMs = [this.#options.clock() - startedMs, this.#costsMs[0]];
   }
@@ -132,7 +137,7 @@ export class ResumeCache {
   /** It has read all that it needs of the run before it first waits. */
   async #write(timeline: Timeline, isPause: boolean): Promise<void> {
     const { world } = this.#run;
-    const saved = timeline.saveFrontier();
+    const saved = timeline.saveFrontier(isPause);
     const { capture: _, ...place } = saved.checkpoint;
     const state = packState({ saved, hash: world.hash() }, world);
     const entry = { key: this.#keyAt(place.nowUs), place, isPause };

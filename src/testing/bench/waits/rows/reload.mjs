@@ -6,8 +6,8 @@ import { readRun, runTo, send, timeToArrive, withTab } from "../../compare/tab.m
 
 /** The cost of a playing run's reload depends on the time since its last checkpoint, so the cases differ in that. */
 const CASES = [
-  { fields: "seed=8191&do=17:kill:n2", playingS: 56 },
-  { fields: "seed=524287&do=9:kill:n4", playingS: 59 },
+  { fields: "seed=6007&do=23:kill:n5", playingS: 56 },
+  { fields: "seed=70001&do=6:kill:n1", playingS: 59 },
 ];
 /** A paused run has been saved by then. */
 const REST_MS = 3_000;
