@@ -1,4 +1,4 @@
-// `npm run bench -- waits CHECKOUT [OPTIONS]`: the longest waits, each as a ratio to release 0.7.0 or to real Elixir.
+// `npm run bench -- waits CHECKOUT [OPTIONS]`: the longest waits, each as a ratio to an earlier release or to real Elixir.
 // Each file in rows/ exports one `BENCHMARK`. The options and the exit code are those of `npm run bench -- compare`.
 import { readdirSync } from "node:fs";
 import { runComparison } from "../compare/run-comparison.mjs";
