@@ -110,32 +110,29 @@ test("a long landing run goes on after a reload, and starts afresh only without 
   expect(fresh.parameters).toEqual(parameters);
 });
 
-freshTest(
-  "saved work takes the space of the checkpoints of earlier visits",
-  async ({ page }) => {
-    await openPage(page, LINK);
-    await waitUntilSaved(page, 7_000_000);
-    await page.reload();
-    await waitForRun(page, ({ nowUs }) => nowUs === 9_000_000);
-    // Even without the files of rewinding, the table does not fit beside the database.
+freshTest("saved work takes the space of the checkpoints of earlier visits", async ({ page }) => {
+  await openPage(page, LINK);
+  await waitUntilSaved(page, 7_000_000);
+  await page.reload();
+  await waitForRun(page, ({ nowUs }) => nowUs === 9_000_000);
+  // Even without the files of rewinding, the table does not fit beside the database.
   await fillStorage(page, "indexeddb");
 
-    // Random, because the browser compresses what it stores.
-    const rows = Array.from({ length: 300 }, (_, row) => `${row},${randomBytes(600).toString("hex")}`);
-    const dataTransfer = await page.evaluateHandle(
-      (content) => {
-        const transfer = new DataTransfer();
-        transfer.items.add(new File([content], "big.csv"));
-        return transfer;
-      },
-      ["x,y", ...rows].join("\n"),
-    );
-    await page.locator("body").dispatchEvent("drop", { dataTransfer });
-    await expect.poll(() => listStored(page)).toEqual([]);
-    await expect
-      .poll(() => page.evaluate(() => dispatchEvent(new Event("beforeunload", { cancelable: true }))))
-      .toBe(true);
-    await page.reload();
-    await expect(page.getByRole("dialog", { name: "Use your own data" })).toContainText("big.csv, 300 rows");
-  },
-);
+  // Random, because the browser compresses what it stores.
+  const rows = Array.from({ length: 300 }, (_, row) => `${row},${randomBytes(600).toString("hex")}`);
+  const dataTransfer = await page.evaluateHandle(
+    (content) => {
+      const transfer = new DataTransfer();
+      transfer.items.add(new File([content], "big.csv"));
+      return transfer;
+    },
+    ["x,y", ...rows].join("\n"),
+  );
+  await page.locator("body").dispatchEvent("drop", { dataTransfer });
+  await expect.poll(() => listStored(page)).toEqual([]);
+  await expect
+    .poll(() => page.evaluate(() => dispatchEvent(new Event("beforeunload", { cancelable: true }))))
+    .toBe(true);
+  await page.reload();
+  await expect(page.getByRole("dialog", { name: "Use your own data" })).toContainText("big.csv, 300 rows");
+});
