@@ -1,6 +1,8 @@
 /** Runs work in slices, so that the worker can answer requests in between: one per frame, or without a pause while work is overdue. */
 
+import type { Run } from "#analysis/run/run.ts";
 import type { Timeline } from "#analysis/timeline/timeline.ts";
+import type { ResumeCache } from "./checkpoint-cache/resume-cache.ts";
 
 export interface HostOptions {
   /** Wall clock in milliseconds; only budgets and rates read it. */
@@ -9,6 +11,8 @@ export interface HostOptions {
   readonly defer: (callback: () => void, delayMs: number) => void;
   /** Called for each run that is opened. Without it, all checkpoints stay in memory. */
   readonly cacheCheckpoints?: (timeline: Timeline) => void;
+  /** Called for each run that is opened. Without a cache, the run is replayed from its start. */
+  readonly openResumeCache?: (run: Run) => Promise<ResumeCache | undefined>;
   /** In place of the scenario's memory budget for checkpoints. */
   readonly budgetBytes?: number;
   /** Calls back after the messages that are waiting; see `createYield`. Without it, `defer` is used. */

@@ -47,6 +47,14 @@ export interface Move {
   readonly onArrival?: () => void;
 }
 
+/** The furthest moment of the first branch, with all that the timeline has recorded on the way there. */
+export interface SavedFrontier {
+  readonly checkpoint: Checkpoint;
+  readonly binUs: number;
+  readonly counts: readonly number[];
+  readonly marks: readonly Mark[];
+}
+
 export class Timeline {
   readonly run: Run;
   readonly branches: Branch[] = [];
@@ -92,6 +100,39 @@ export class Timeline {
     this.#recorder.cache = cache;
   }
 
+  /** From the start of the run to the present moment, in the unit of the meter. */
+  get work(): number {
+    return this.#recorder.work();
+  }
+
+  get canSaveFrontier(): boolean {
+    return this.#branch.parent === undefined && !this.isPast && this.recording().off === null;
+  }
+
+  /**
+   * A paused run's checkpoint has the whole trace and all flights, which its pages show. They triple the cost, so that of a
+   * playing run has only the newest, like any other checkpoint.
+   */
+  saveFrontier(isPaused: boolean): SavedFrontier {
+    const { nodes, flights } = this.run.world;
+    const { density, marks } = this.#branch;
+    const { capture, ...place } = this.#recorder.mark();
+    const history = isPaused && {
+      traces: nodes.map(({ trace }) => trace.tail(Number.POSITIVE_INFINITY)),
+      flights: flights.capture(0),
+    };
+    const checkpoint = { ...place, capture: { ...capture, ...history } };
+    return { checkpoint, binUs: density.binUs, counts: density.counts.slice(), marks };
+  }
+
+  /** Takes a new timeline to the frontier that an earlier one has saved, of a run with the same inputs up to there. */
+  resumeAt({ checkpoint, binUs, counts, marks }: SavedFrontier): void {
+    this.#restore(checkpoint, undefined);
+    this.#branch.frontier = frontierOf(this.run);
+    this.#branch.density.restore(binUs, counts);
+    this.#branch.marks = marks;
+  }
+
   /** Runs up to `goalUs` or for `maxEvents` events, whichever comes first; the number of events handled. */
   advance(goalUs: number, maxEvents: number): number {
     const { run } = this;
@@ -99,11 +140,21 @@ export class Timeline {
     while (count < maxEvents && run.world.nowUs < goalUs && !run.stopped) {
       const binEndUs = this.#branch.density.binEndUs(run.world.nowUs);
       const untilUs = Math.min(goalUs, binEndUs);
-      const handled = run.advance(untilUs, maxEvents - count);
+      const handled = this.#finishBin(maxEvents - count) || run.advance(untilUs, maxEvents - count);
       this.#afterWork();
       count += handled;
       if (handled === 0 && run.world.nowUs < untilUs) break;
     }
+    return count;
+  }
+
+  /** A slice may end within a bin's last instant. The rest of it counts for that bin too, or the histogram would depend on slices. */
+  #finishBin(maxEvents: number): number {
+    const { run } = this;
+    const { nowUs } = run.world;
+    if (nowUs === 0 || nowUs % this.#branch.density.binUs !== 0) return 0;
+    let count = 0;
+    while (count < maxEvents && run.world.nextTimeUs() <= nowUs && !run.stopped && run.step()) count++;
     return count;
   }
 
@@ -128,7 +179,7 @@ export class Timeline {
     this.#isOpening = isOpening;
     this.#seekUs = target.kind === "time" ? target.us : 0;
     if (target.kind === "time") this.advance(target.us, maxEvents);
-    goTowards(target, this.run, target.kind === "time" ? 1 : maxEvents);
+    if (target.kind !== "time" || this.run.world.nowUs >= target.us) goTowards(target, this.run, maxEvents);
     this.#afterWork();
     this.#seekUs = 0;
     this.#isOpening = false;
@@ -276,6 +327,7 @@ export class Timeline {
   /** Must be called when the run is paused and its hash is up to date. */
   rest(): void {
     const { run } = this;
+    pushFrontier(this.#branch, run);
     this.#recorder.rest();
     if (!this.isPast && run.hashAtUs === run.world.nowUs) this.#branch.hash = run.hash;
   }
