@@ -1,6 +1,7 @@
 /** `mabeam chapter`: lists and prints the built-in chapters, and checks or publishes a teacher's chapters or course list. */
 
 import { existsSync } from "node:fs";
+import { availableParallelism } from "node:os";
 import { dirname, join, relative } from "node:path";
 import { CHAPTER_BYTES_MAX, CHAPTER_ENDING, type ChapterFile } from "#analysis/chapter-file.ts";
 import { decodeText, ok, pluralize, type Result } from "#beam/base/index.ts";
@@ -14,6 +15,7 @@ import { publicText } from "#course/chapters/model/public-text.ts";
 import { hasComments, readDraft } from "#course/chapters/model/read-chapter.ts";
 import { userPath } from "#worker/node/files.ts";
 import { type CommandBody, fail, parseOptions } from "#worker/node/subcommand.ts";
+import { startRemote } from "../thread.ts";
 import { print, readInFolder, readLimited } from "./course-folder.ts";
 
 const USAGE = `usage: mabeam chapter list
@@ -25,7 +27,7 @@ const USAGE = `usage: mabeam chapter list
   show     the Markdown file of one, to edit; ID is its id or number
   check    checks chapters (.md), or a course list (.txt) and the files that it names.
            It runs every figure and compares the claims with it, and runs the Elixir
-           blocks as "mabeam elixir" does
+           blocks as "mabeam elixir" does, on all processor cores
   publish  writes chapters, or those of a course list, as a static site with their
            code and images, and without their comments. It runs no figure
 
@@ -142,6 +144,7 @@ async function check(files: readonly string[], flags: ReadonlySet<string>): Prom
       showsFacts: flags.has("facts"),
       allowsCode: flags.has("allow-code"),
       print,
+      threads: { size: availableParallelism(), start: () => startRemote("chapter.node-worker.js") },
     });
   print(count === 0 ? "no mistakes" : pluralize(count, "mistake"));
   return count === 0 ? 0 : 1;

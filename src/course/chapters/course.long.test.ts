@@ -3,17 +3,22 @@
 
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { describeFacts, verifyChapter } from "./checker/verify-chapter.tsx";
+import { describeFacts } from "./checker/verify-chapter.tsx";
+import { figuresOf } from "./model/contents.ts";
 import { COLUMN_PX, type Still } from "./model/still.ts";
 import { CHOSEN } from "./testkit/chapters.ts";
 import { drawStill } from "./testkit/draw-still.tsx";
+import { verifyChapter } from "./testkit/verify.ts";
 
 const STILLS = "src/course/chapters/content/stills";
 /** The goals that one click on the middle of their slider meets, which the tests of the chapters collect. */
 const metInMiddle: string[] = [];
 
 test.each(CHOSEN)("chapter $id says what its runs show", { timeout: 480_000 }, async (chapter) => {
-  const stills: Record<string, Still> = {};
+  // The figures of one run end in the order of their times, and the file keeps that of the chapter.
+  const stills: Record<string, Still | undefined> = Object.fromEntries(
+    figuresOf(chapter).map(({ id }) => [id]),
+  );
   const mistakes = await verifyChapter(chapter, {
     onFacts: process.env["CHAPTER_FACTS"]
       ? (...facts) => process.stdout.write(describeFacts(...facts))

@@ -2,12 +2,12 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { renderingWarnings } from "./checker/rendering.ts";
-import { verifyChapter } from "./checker/verify-chapter.tsx";
 import { entryOf, figuresOf } from "./model/contents.ts";
 import { judgeCondition, verdictText } from "./model/judge-goal.ts";
 import { NOT_BEGUN, standingIn } from "./model/progress.ts";
 import { readChapter } from "./model/read-chapter.ts";
 import { BUILT_IN, chapterOf } from "./testkit/chapters.ts";
+import { verifyChapter } from "./testkit/verify.ts";
 
 const GUIDE = readFileSync("docs/writing-chapters.md", "utf8");
 const EXAMPLE = readFileSync("src/course/chapters/testkit/text-goal.md", "utf8").trim();

@@ -4,10 +4,10 @@ import { expect, test } from "vitest";
 import { attach } from "#worker/attachments/attach.ts";
 import { createOutputView } from "#worker/views/output-view.ts";
 import { openFigure } from "./checker/figure-run.ts";
-import { verifyChapter } from "./checker/verify-chapter.tsx";
 import { figureOfAgents } from "./model/figure-code.ts";
 import { readChapter } from "./model/read-chapter.ts";
 import { chapterOf } from "./testkit/chapters.ts";
+import { verifyChapter } from "./testkit/verify.ts";
 import { figureOptions } from "./ui/figure-options.ts";
 
 const TEXT = readFileSync("src/course/chapters/testkit/own-model.md", "utf8");

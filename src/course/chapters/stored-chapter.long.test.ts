@@ -1,9 +1,9 @@
 // A teacher's chapter from an earlier release, with retired parameters and with words that its pictures no longer have.
 import { expect, test } from "vitest";
 import { openFigure } from "./checker/figure-run.ts";
-import { verifyChapter } from "./checker/verify-chapter.tsx";
 import { figuresOf } from "./model/contents.ts";
 import { chapterOf } from "./testkit/chapters.ts";
+import { verifyChapter } from "./testkit/verify.ts";
 import { figureOptions } from "./ui/figure-options.ts";
 
 const figure = (id: string, lines: string): string => `\`\`\`figure ${id}\ntitle: F\n${lines}\n\`\`\`\n`;

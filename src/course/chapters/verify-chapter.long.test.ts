@@ -3,8 +3,8 @@ import { syncBuiltinESMExports } from "node:module";
 import vm from "node:vm";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { runProgram } from "#worker/program/run-program.ts";
-import { verifyChapter } from "./checker/verify-chapter.tsx";
 import { chapterOf } from "./testkit/chapters.ts";
+import { verifyChapter } from "./testkit/verify.ts";
 
 const TEXT = `---
 title: T
@@ -113,4 +113,31 @@ test.each([
   const text = `${TEXT.split("## A")[0]}## A\n~~~elixir run\nIO.puts(1)\n~~~\n~~~output\n1\n~~~\n`;
   expect(await verifyChapter(chapterOf(text, "1-t.md"))).toEqual(mistakes);
   expect(run.mock.calls.map(([, , { timeout }]) => timeout / 1000)).toEqual(wallLimitsS);
+});
+
+test("figures with the same run share it, and each shows what it does alone", async () => {
+  const figure = (id: string, lines: string): string =>
+    `[It holds](claim:${id} "at 2 s, invariants: hold")\n~~~figure ${id}\ntitle: T\nscenario: rate-limiting\n${lines}\n~~~\n`;
+  const figures = [
+    figure("late", "from: 2 s\nuntil: 3 s\nbutton: Play"),
+    figure("seeded", "from: 1 s\nuntil: 2 s\nbutton: Play\nseed: 2"),
+    figure("early", "from: 1 s\nuntil: 2.5 s\nbutton: Go\nspeed: 2"),
+    figure("pressed", "from: 1 s\nuntil: 2 s"),
+  ];
+  const check = async (...texts: string[]) => {
+    const facts = {};
+    const runs = {};
+    const mistakes = await verifyChapter(chapterOf(`# T\n## A\n${texts.join("")}`, "1-t.md"), {
+      onFacts: ({ id }, atUs, found) => (facts[`${id} ${atUs}`] = found),
+      onEnd: ({ id }, opened) => (runs[id] = opened.simulation()),
+    });
+    expect(mistakes).toEqual([]);
+    return { facts, runs };
+  };
+  const { facts, runs } = await check(...figures);
+  expect(runs.early).toBe(runs.late);
+  expect(new Set(Object.values(runs)).size).toBe(3);
+  const alone = {};
+  for (const one of figures) Object.assign(alone, (await check(one)).facts);
+  expect(facts).toEqual(alone);
 });

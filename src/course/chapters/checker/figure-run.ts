@@ -45,13 +45,19 @@ export interface HeadlessFigure {
   press(forUs?: number): Promise<FigureReading>;
 }
 
-async function drive(spec: FigureSpec): Promise<Driver> {
-  await loadView(spec.page);
+/** One run for several figures, whose buttons only play. The first to open starts it. */
+export interface SharedRun {
+  driver?: Driver;
+  /** Resolves when no other figure needs an earlier moment. The figure has the run to itself until it waits again. */
+  waitForTurn(atUs: number): Promise<void>;
+}
+
+async function startDriver(spec: FigureSpec): Promise<Driver> {
   const run = codeIn(spec.parameters)
     ? await (await import("./project-run.ts")).openProject(spec)
     : accepted(await openSpec(spec, async (name) => readResource(name)));
   run.world.flights.recording = true;
-  const driver = new Driver({
+  return new Driver({
     run,
     clock: () => 0,
     speed: spec.speed,
@@ -59,6 +65,13 @@ async function drive(spec: FigureSpec): Promise<Driver> {
     seekUs: 0,
     untilUs: undefined,
   });
+}
+
+async function drive(spec: FigureSpec, shared?: SharedRun): Promise<Driver> {
+  await loadView(spec.page);
+  await shared?.waitForTurn(spec.startUs);
+  const driver = shared?.driver ?? (await startDriver(spec));
+  if (shared) shared.driver = driver;
   goTo(driver, spec.startUs);
   return driver;
 }
@@ -77,17 +90,17 @@ async function readFacts(driver: Driver): Promise<RunFacts> {
 }
 
 /** It opens at the figure's start. An action that the run does not accept throws. */
-export async function openFigure(options: FigureOptions): Promise<HeadlessFigure> {
+export async function openFigure(options: FigureOptions, shared?: SharedRun): Promise<HeadlessFigure> {
   const opening = figureSpec(options);
-  let driver = await drive(opening);
+  let driver = await drive(opening, shared);
   let spec = opening;
   let selection: string | null = null;
   const effects: Effect[] = [];
   const { features } = driver.run.world.scenario;
   const topicOf = await loadTopic(spec.page, { ...spec, features });
   const find = (params = spec.params): FigureReading | undefined => {
-    const { page, button, startUs } = spec;
-    const driving = { ...driver.driving(), ...inputFacts(driver.run) };
+    const { page, button, startUs, speed } = spec;
+    const driving = { ...driver.driving(), ...inputFacts(driver.run), speed };
     const run = createView("run")?.render(driver.run, driving, {}, driver.timeline) as RunAssigns;
     const assigns = createView(page)?.render(
       driver.run,

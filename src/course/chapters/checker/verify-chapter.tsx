@@ -12,7 +12,7 @@ import { isElixirFile } from "#elixir/project/files.ts";
 import { runProgram } from "#worker/program/run-program.ts";
 import { codeIn } from "#worker/user-code.ts";
 import { readOutput } from "#worker/views/output-view.ts";
-import type { Chapter, Claim, FigureBlock, Goal, Program, Report } from "../model/chapter.ts";
+import type { Block, Chapter, Claim, FigureBlock, Goal, Program, Report } from "../model/chapter.ts";
 import { blocksOf, claimsOf, figuresOf } from "../model/contents.ts";
 import { type Facts, factsOf } from "../model/facts.ts";
 import { figureOfAgents, hasAgents, withCodeText } from "../model/figure-code.ts";
@@ -24,7 +24,8 @@ import { createReport } from "../model/read-chapter.ts";
 import { COLUMN_PX } from "../model/still.ts";
 import { figureOptions, listNotes, WHOLE_PAGE_CAUSE } from "../ui/figure-options.ts";
 import { markOutdated, type ReferenceRuns } from "../ui/outdated-goal.ts";
-import { type FigureReading, type HeadlessFigure, openFigure } from "./figure-run.ts";
+import { type FigureReading, type HeadlessFigure, openFigure, type SharedRun } from "./figure-run.ts";
+import { readRunKey, shareRun } from "./shared-runs.ts";
 
 const PROGRAM_TIMEOUT_S = 60;
 const STORY_SHOWN_MAX = 40;
@@ -37,11 +38,12 @@ interface VerifyOptions {
   readonly allowsCode?: boolean;
   readonly onFacts?: ((figure: FigureBlock, atUs: number, facts: Facts) => void) | undefined;
   /** Takes a line for each value of a goal's controls. */
-  readonly onAttempt?: ((text: string) => void) | undefined;
+  readonly onAttempt?: ((text: string, figure: FigureBlock) => void) | undefined;
   /** Takes each note and warning, neither of which is a mistake. */
   readonly onRemark?: Report | undefined;
   readonly onMetInMiddle?: (block: FigureBlock) => void;
   readonly onEnd?: (block: FigureBlock, figure: HeadlessFigure) => void;
+  readonly shared?: SharedRun;
 }
 
 const drawPicture = ({ picture }: FigureReading): string =>
@@ -113,7 +115,7 @@ async function verifyRun(
   block: FigureBlock,
   claims: readonly Claim[],
   report: Report,
-  { isBuiltIn, allowsCode, onFacts, onEnd, onRemark }: VerifyOptions,
+  { isBuiltIn, allowsCode, onFacts, onEnd, onRemark, shared }: VerifyOptions,
 ): Promise<{ readonly scenario: Scenario; readonly verdicts: readonly Verdict[] } | undefined> {
   const options = await figureOptions(block, isBuiltIn);
   const refuseClaims = (): undefined => {
@@ -126,7 +128,7 @@ async function verifyRun(
   const code = codeIn(options.value.parameters);
   if (code && !isElixirFile(fileNameOf(code)) && !allowsCode)
     return void report(block.code?.line ?? block.line, NEEDS_ALLOW_CODE);
-  const figure = await openFigure(options.value);
+  const figure = await openFigure(options.value, shared);
   if (block.link !== undefined && !figure.hasPicture()) return refuseClaims();
   await figure.press(0);
   const endUs = figure.endUs();
@@ -136,6 +138,7 @@ async function verifyRun(
   for (const atUs of [...new Set([...claims.map(timeOf), ...conditions.map(timeOf), endUs])].sort(
     (a, b) => a - b,
   )) {
+    await shared?.waitForTurn(atUs);
     const reading = figure.seek(atUs);
     const run = figure.simulation();
     const facts = await factsIn(reading, figure);
@@ -174,7 +177,7 @@ async function verifyFigure(
     goal,
     report,
     isBuiltIn,
-    onAttempt,
+    onAttempt: onAttempt && ((text) => onAttempt(text, block)),
     onRemark,
     onMetInMiddle,
     scenario: first.scenario,
@@ -186,12 +189,6 @@ async function verifyFigure(
         )
       )?.verdicts ?? [],
   });
-}
-
-function programsOf(chapter: Chapter): readonly Program[] {
-  return blocksOf(chapter).flatMap((block) =>
-    block.kind === "elixir" ? block : block.kind === "exercise" ? (block.coding?.solution ?? []) : [],
-  );
 }
 
 /** Node can stop code only by wall time. A program that a busy machine has kept from its processor time starts again with more. */
@@ -223,47 +220,104 @@ async function verifyAgents(
   );
 }
 
-async function verifyPrograms(chapter: Chapter, report: Report, options: VerifyOptions): Promise<void> {
-  for (const program of programsOf(chapter)) {
-    const { line, code, output } = program;
-    if (hasAgents(code)) {
-      await verifyAgents(program, report, options);
-      continue;
-    }
-    const printed = await outputOf(code);
-    if (!isSameOutput(printed, output)) report(line, `this code prints:\n${printed}`);
-  }
-  for (const block of blocksOf(chapter)) {
-    if (block.kind !== "exercise" || block.coding === undefined) continue;
-    const { starter, solution } = block.coding;
-    if (isSameOutput(await outputOf(starter), solution.output))
-      report(block.line, "the starter already prints what the solution does");
-  }
+async function verifyProgram(program: Program, report: Report, options: VerifyOptions): Promise<void> {
+  const { line, code, output } = program;
+  if (hasAgents(code)) return verifyAgents(program, report, options);
+  const printed = await outputOf(code);
+  if (!isSameOutput(printed, output)) report(line, `this code prints:\n${printed}`);
 }
 
-export async function verifyChapter(
+type Runnable = Extract<Block, { kind: "figure" | "elixir" | "exercise" }>;
+
+async function verifyCode(block: Runnable, report: Report, options: VerifyOptions): Promise<void> {
+  if (block.kind === "elixir") await verifyProgram(block, report, options);
+  if (block.kind !== "exercise" || block.coding === undefined) return;
+  const { starter, solution } = block.coding;
+  await verifyProgram(solution, report, options);
+  if (isSameOutput(await outputOf(starter), solution.output))
+    report(block.line, "the starter already prints what the solution does");
+}
+
+/** What can be checked apart from the rest of a chapter: the figures of one run, or one program. */
+export interface ChapterPart {
+  /** Places in `listRunnable`. */
+  readonly blocks: readonly number[];
+  /** That of the first. */
+  readonly line: number;
+  /** How far its run goes, as a guess at its cost. */
+  readonly untilUs: number;
+}
+
+export interface Finding {
+  /** Of the warnings about retired parameters, only a chapter's first is shown. */
+  readonly kind: "mistake" | "remark" | "retired";
+  readonly line: number;
+  readonly cause: string;
+}
+
+function listRunnable(chapter: Chapter): readonly Runnable[] {
+  const withCode = blocksOf(chapter).flatMap((block) =>
+    block.kind === "elixir" || (block.kind === "exercise" && block.coding) ? block : [],
+  );
+  return [...figuresOf(chapter), ...withCode];
+}
+
+export async function listParts(chapter: Chapter, isBuiltIn?: boolean): Promise<readonly ChapterPart[]> {
+  const parts = new Map<string | number, ChapterPart>();
+  for (const [at, block] of listRunnable(chapter).entries()) {
+    const figure = block.kind === "figure" ? block : undefined;
+    const key = (figure && (await readRunKey(figure, isBuiltIn))) ?? at;
+    const { blocks = [], line = block.line, untilUs = 0 } = parts.get(key) ?? {};
+    parts.set(key, { blocks: [...blocks, at], line, untilUs: Math.max(untilUs, figure?.untilUs ?? 0) });
+  }
+  return [...parts.values()];
+}
+
+export async function verifyPart(
   chapter: Chapter,
-  options: VerifyOptions = {},
-): Promise<readonly string[]> {
-  const { report, list } = createReport(chapter.file);
-  let hasWarned = false;
+  part: ChapterPart,
+  given: VerifyOptions,
+): Promise<readonly Finding[]> {
+  const findings: Finding[] = [];
+  const reportAs =
+    (kind: Finding["kind"]): Report =>
+    (line, cause) =>
+      void findings.push({ kind, line, cause });
+  const report = reportAs("mistake");
+  const options = { ...given, onRemark: reportAs("remark") };
   const onEnd = (block: FigureBlock, figure: HeadlessFigure): void => {
     options.onEnd?.(block, figure);
     for (const [name, value] of block.link === undefined ? Object.entries(block.params) : [])
       if (isIgnored(name, figure))
         report(block.line, `the page ${figure.spec.page} cannot show “${name} = ${value}” in this figure`);
     const note = retiredParametersNote(figure.simulation().world.scenario.parameters, block.parameters);
-    if (note === undefined || hasWarned) return;
-    hasWarned = true;
-    options.onRemark?.(block.line, `warning: ${note}`);
+    if (note !== undefined) reportAs("retired")(block.line, `warning: ${note}`);
   };
-  for (const block of figuresOf(chapter)) {
+  const verify = (block: Runnable, shared: SharedRun): Promise<void> => {
+    if (block.kind !== "figure") return verifyCode(block, report, options);
     const claims = claimsOf(chapter).filter(({ figure }) => figure === block.id);
-    await verifyFigure(block, claims, report, { ...options, onEnd }).catch((error: Error) =>
+    return verifyFigure(block, claims, report, { ...options, onEnd, shared }).catch((error: Error) =>
       report(block.code?.line ?? block.line, error.message),
     );
+  };
+  const blocks = listRunnable(chapter).filter((_, at) => part.blocks.includes(at));
+  await shareRun(blocks.map((block) => (shared) => verify(block, shared)));
+  return findings;
+}
+
+/** Returns the mistakes, each as `FILE:LINE: cause`, and passes the other findings to `onRemark`. */
+export function reportFindings(
+  file: string,
+  findings: readonly Finding[],
+  onRemark: Report | undefined,
+): readonly string[] {
+  const { report, list } = createReport(file);
+  const firstRetired = findings.toSorted((a, b) => a.line - b.line).find(({ kind }) => kind === "retired");
+  for (const finding of findings) {
+    const { kind, line, cause } = finding;
+    if (kind === "mistake") report(line, cause);
+    else if (kind === "remark" || finding === firstRetired) onRemark?.(line, cause);
   }
-  await verifyPrograms(chapter, report, options);
   return list();
 }
 

@@ -161,9 +161,9 @@ export const PROGRAMS: readonly Program[] = [
     threads: [
       {
         title: "Pools of threads",
-        text: "campaigns, experiments, ExUnit, NATS jobs",
+        text: "campaigns, experiments, tests, chapters, NATS",
         link: "jobs, results",
-        entries: /\/(block|experiment|test|job)\.node-worker\.ts$/,
+        entries: /\/(block|experiment|test|chapter|job)\.node-worker\.ts$/,
         isSimulating: true,
       },
       {

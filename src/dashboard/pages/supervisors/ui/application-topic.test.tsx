@@ -1,8 +1,8 @@
 // A chapter's figure of an OTP application without the platform.
 import { expect, test } from "vitest";
-import { verifyChapter } from "#course/chapters/checker/verify-chapter.tsx";
 import { attachCode } from "#course/chapters/model/attached-code.ts";
 import { chapterOf } from "#course/chapters/testkit/chapters.ts";
+import { verifyChapter } from "#course/chapters/testkit/verify.ts";
 
 const CODE = `defmodule Shop.Bank do
   use GenServer
