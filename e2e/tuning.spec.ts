@@ -76,7 +76,9 @@ test("on the day the agents beat every fixed size, and the visitor's line races 
 test("the visitor's own surge is repeated with fixed values, and one of them is enough", async ({ page }) => {
   test.setTimeout(180_000);
   await openPaused(page, "#/run/platform?lens=tuning&t=3");
+  await expect(headline(page)).toHaveText(/ lost /, { timeout: 60_000 });
   await pressToPlay(page.getByRole("button", { name: /× traffic$/ }));
+  await expect(headline(page)).toContainText("Waiting for totals");
   await advance(page, 5);
   await expect(page.getByRole("region", { name: "Totals" })).toHaveAttribute("aria-busy", "false", {
     timeout: 120_000,

@@ -78,7 +78,7 @@ ${PLAN_USAGE}
                     A team of your own beside a service is also compared with the built-in tuner, as lateOrFailed:
                     { team, builtIn, untuned }, or else by the service's counters: [{ id, title, tuned, untuned }]
   --best-fixed      as --compare-untuned, and also search for the fixed value of the live variable that loses the fewest
-                    requests. Of several live variables it takes the service's main one. It repeats the run 10 to 20 times.
+                    requests. Of several live variables it takes the service's main one. It stops at one that loses at most 50.
                     With --json it is bestFixed: { variable, value, unit, lost: { tuned, untuned, fixed }, breaksConstraint, tried }
   --verbose         list every invariant, and all output of an Elixir application, of which a summary shows only the start
   --json            print one JSON object (docs/reference/formats.md#run-result)

@@ -66,7 +66,7 @@ export function listBaselines({
   };
 }
 
-/** The run without tuning is the one that stays at the initial value. A quick run has little training. */
+/** The run without tuning is the one that stays at the initial value. A quick run has little training, and may be shortened. */
 export function nameFixedRun(factor: Factor, value: ParameterValue, isQuick = false): string {
   if (!isQuick && value === factor.current) return UNTUNED_ID;
   return `${isQuick ? QUICK : ""}${factor.name}=${JSON.stringify(value)}`;
@@ -79,9 +79,10 @@ export function planFixedRun(
   isQuick: boolean,
 ): BandRun {
   const id = nameFixedRun(factor, value, isQuick);
-  const cheaper = Object.entries(isQuick ? question.subject.littleTraining : {}).map(
+  const lessTraining = Object.entries(question.subject.littleTraining).map(
     ([name, value]): Variation => ({ kind: "parameter", name, value }),
   );
+  const cheaper: readonly Variation[] = isQuick ? [...lessTraining, { kind: "shortened" }] : [];
   const own: readonly Variation[] =
     id === UNTUNED_ID ? [UNTUNED] : [{ kind: "fixed", factor, value }, ...cheaper];
   return { id, variations: [...omitInterventions(question), ...own] };

@@ -36,7 +36,7 @@ const losing = (...bySecond: number[]) => ({
 const steadily = (lost: number) => losing(lost, lost, lost, lost);
 const pendingIn = (records) => planBand(question, records).pending.map(({ id }) => id);
 
-test("a run with little training paints the band, but gives no total", () => {
+test("a quick run paints the band, but gives no total", () => {
   expect(pendingIn({})).toEqual(["untuned", "quick size=2", "quick size=3"]);
   const records = { untuned: steadily(50), "quick size=2": steadily(2), "quick size=3": steadily(9) };
   expect(pendingIn(records)).toEqual(["size=2"]);
@@ -51,16 +51,62 @@ test("a run with little training paints the band, but gives no total", () => {
   });
 });
 
-test("no value is the best while another is still to be run, but the visitor's own run is not awaited", () => {
-  const first = { untuned: steadily(50) };
-  const second = { ...first, "size=2": steadily(3) };
-  const all = { ...second, "quick size=3": steadily(9) };
+test("no value is the best while another may do clearly better, but the visitor's own run is not awaited", () => {
+  const first = { untuned: steadily(90) };
+  const second = { ...first, "size=2": steadily(20) };
+  const all = { ...second, "quick size=3": steadily(60) };
   for (const chosen of [null, 3]) {
     const bests = [first, second, all].map(
       (records) => readBand({ ...question, chosen }, records).best?.value,
     );
     expect(bests).toEqual([undefined, undefined, 2]);
   }
+});
+
+/** Runs the whole plan for a size from 1 to 32, and returns the runs before and after the best value was named. */
+function search(exact: (size: number) => number, quick = exact) {
+  const sizes = {
+    ...factor,
+    choices: undefined,
+    isWhole: true,
+    min: 1,
+    max: 32,
+    suggested: [1, 2, 4, 8, 16, 32],
+  };
+  const asked = { ...question, subject: { ...subject, factors: [sizes], ruleVariable: "size" } };
+  const records = {};
+  const ids = { before: [], after: [] };
+  const named = new Set();
+  for (let band = readBand(asked, records); !band.isComplete;) {
+    const [{ id }] = planBand(asked, records).pending;
+    ids[band.best ? "after" : "before"].push(id);
+    const size = Number(id.split("=")[1] ?? 1);
+    const isQuick = id.startsWith("quick");
+    const { seconds } = steadily(isQuick ? quick(size) : exact(size));
+    records[id] = { seconds: seconds.map((second) => ({ ...second, isExtrapolated: isQuick })) };
+    band = readBand(asked, records);
+    if (ids.after.length > 0 || band.best) named.add(band.best?.value);
+  }
+  return { ...ids, named: [...named], finalists: ids.before.filter((id) => id.startsWith("size")) };
+}
+
+test("the search stops at a tie, and the rule and the band's edges come after the best value", () => {
+  const { before, after, named } = search((size) => (size < 7 || size > 20 ? 90 : size === 8 ? 4 : 0));
+  expect(before).toEqual(["untuned", "quick size=2", "quick size=4", "quick size=8", "size=8"]);
+  expect(after).toEqual(expect.arrayContaining(["rule", "quick size=7", "quick size=20", "quick size=21"]));
+  expect(named).toEqual([8]);
+});
+
+test("without a tie, the two best values are run exactly, because quick runs can mistake their order", () => {
+  const exact = (size: number) => Math.min(100, 20 + 5 * Math.abs(size - 12));
+  const { finalists, named } = search(exact, (size) => (size === 11 ? 18 : exact(size)));
+  expect(finalists).toEqual(["size=11", "size=12"]);
+  expect(named).toEqual([12]);
+});
+
+test("a tie that only the quick run promises does not end the search", () => {
+  const quick = (size: number) => (size < 8 ? 90 : 0);
+  expect(search((size) => (size === 8 ? 40 : quick(size)), quick).named).toEqual([16]);
 });
 
 test("a value whose exact run has failed is not the best, whatever its quick twin lost", () => {

@@ -3,7 +3,7 @@
  * It is a pure function of the variants that have been computed so far.
  *
  * Invariants
- * - Every total is that of an exact repeat of the run. Repeats with little training only paint the band and guide the search.
+ * - Every total is that of an exact repeat of the run. Quick repeats, which are partly extrapolated, only paint the band and guide the search.
  * - Nothing is interpolated: a value or a period that no variant has covered has no verdict.
  */
 
@@ -18,7 +18,7 @@ import {
   listBaselines,
   nameFixedRun,
 } from "./band-runs.ts";
-import { findBestValue, listTestedValues, planBand } from "./band-search.ts";
+import { listTestedValues, planBand } from "./band-search.ts";
 import type { BandSubject } from "./band-subject.ts";
 import {
   breaksConstraint,
@@ -62,7 +62,7 @@ export interface Band {
   readonly untuned: Contender | null;
   /**
    * The tested value with the fewest losses, of those that keep the constraints if any does. It is chosen in hindsight, and is
-   * null until the search has ended.
+   * null while another is expected to lose clearly less. The band's edges come later.
    */
   readonly best: Contender | null;
   readonly chosen: Contender | null;
@@ -71,6 +71,8 @@ export interface Band {
   readonly builtIn: Contender | null;
   /** In variants. The total grows as the search finds edges. */
   readonly progress: { readonly done: number; readonly total: number };
+  /** Whether the search has found the band's edges. */
+  readonly isSearched: boolean;
   /** Whether all runs have ended, that of the visitor's value too. */
   readonly isComplete: boolean;
   readonly problem: string | null;
@@ -88,11 +90,12 @@ export function readBand(question: BandQuestion, records: BandRecords): Band {
     readContender(question, records[id], value);
   const fixed = (value: ParameterValue | null): Contender | null =>
     value === null || factor === undefined ? null : contender(nameFixedRun(factor, value), value);
-  const { runs, pending } = planBand({ ...question, untilS: behind?.goalS ?? untilS }, records);
+  const planned = { ...question, untilS: behind?.goalS ?? untilS };
+  const plan = planBand(planned, records);
+  const { runs, pending } = plan;
   // The search does not wait for the visitor's value, so that the best one stays while their line moves.
-  const isSearched =
-    pending.length === 0 ||
-    (chosen !== null && planBand({ ...question, chosen: null }, records).pending.length === 0);
+  const search =
+    chosen === null || pending.length === 0 ? plan : planBand({ ...planned, chosen: null }, records);
   const withoutTuning = untuned ? contender(untuned.id, factor?.current) : null;
   // A service that asks for the team, as with `listAgents(ctx, kind)`, throws in the run that lacks it.
   const hasBuiltIn = builtIn !== undefined && records[builtIn.id]?.problem === undefined;
@@ -107,11 +110,12 @@ export function readBand(question: BandQuestion, records: BandRecords): Band {
     })),
     untilS,
     untuned: withoutTuning,
-    best: isSearched && behind === undefined ? fixed(findBestValue(question, tested)) : null,
+    best: behind === undefined ? fixed(plan.best ?? search.best) : null,
     chosen: fixed(chosen),
     rule: rule ? contender(rule.id) : null,
     builtIn: hasBuiltIn ? contender(builtIn.id) : null,
     progress: { done: runs.length - pending.length, total: runs.length },
+    isSearched: search.pending.length === 0,
     isComplete: pending.length === 0,
     problem: withoutTuning?.problem ?? null,
   };

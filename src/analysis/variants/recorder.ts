@@ -20,6 +20,7 @@ import { HeldValues } from "../experiments/held-values.ts";
 import type { Run } from "../run/run.ts";
 import type { Losses } from "../run/samples.ts";
 import { driveVariant } from "./run-variant.ts";
+import { type Shortening, startShortening } from "./shortening.ts";
 import { isSameInput, type Variant } from "./variation.ts";
 
 export interface VariantSecond extends LossSecond {
@@ -29,6 +30,8 @@ export interface VariantSecond extends LossSecond {
   readonly levels: readonly (number | null)[];
   /** The places among those of the constraints that are broken at its end. */
   readonly breached: readonly number[];
+  /** It was not simulated, and repeats an earlier second. */
+  readonly isExtrapolated?: true;
   /** Present on request, in a run with clients. */
   readonly details?: { readonly traffic: TrafficSecond; readonly goals: readonly GoalLevel[] };
 }
@@ -52,7 +55,10 @@ export class VariantRecorder implements VariantRecord {
   readonly #advance: ReturnType<typeof driveVariant>;
   readonly #held: HeldValues;
   readonly #hasDetails: boolean;
+  readonly #shortening: Shortening | undefined;
   #variant: Variant;
+  /** The whole seconds that the world has run. */
+  #simulatedS = 0;
   #last: { readonly events: number; readonly totals: OutcomeTotals; readonly losses?: Losses | undefined } = {
     events: 0,
     totals: {},
@@ -64,6 +70,7 @@ export class VariantRecorder implements VariantRecord {
     this.#advance = driveVariant(run, variant);
     this.#held = new HeldValues(run.world, variant.held ?? []);
     this.#hasDetails = hasDetails;
+    this.#shortening = variant.isShortened && startShortening(run.world);
   }
 
   /** Runs at least one slice, and then on to `untilS` while `hasTime`. */
@@ -83,29 +90,39 @@ export class VariantRecorder implements VariantRecord {
     const { world } = this.#run;
     const known = this.#variant.inputs;
     const added = variant.inputs.slice(known.length);
+    const shortening = this.#shortening;
+    const earliestUs = shortening ? shortening.nextS * SECOND_US : world.nowUs + 1;
     const canExtend =
       JSON.stringify({ ...variant, inputs: [] }) === JSON.stringify({ ...this.#variant, inputs: [] }) &&
       known.every((input, at) => isSameInput(input, variant.inputs[at])) &&
       // Opening loads the code of a console entry, and skips an action that the run lacks.
       !needsConsole(added) &&
-      added.every(({ atUs, action }) => atUs > world.nowUs && world.actions.find(action.kind));
+      added.every(({ atUs, action }) => atUs >= earliestUs && world.actions.find(action.kind));
     if (!canExtend) return false;
-    for (const input of added) world.schedule(input);
+    if (shortening) shortening.inputs.push(...added);
+    else for (const input of added) world.schedule(input);
     this.#variant = variant;
     return true;
   }
 
   #advanceSlice(): void {
     const { world } = this.#run;
-    const endUs = (this.seconds.length + 1) * SECOND_US;
+    const { seconds } = this;
+    if (this.#shortening?.nextS === seconds.length && !this.#shortening.beginSecond(seconds)) {
+      // The last two simulated seconds take turns.
+      seconds.push({ ...(seconds.at(-2) as VariantSecond), isExtrapolated: true });
+      return;
+    }
+    const endUs = (this.#simulatedS + 1) * SECOND_US;
     this.#advance(endUs, SLICE_EVENTS);
     if (world.events - this.#last.events > EVENTS_PER_SECOND_MAX)
       this.problem = `it has over ${EVENTS_PER_SECOND_MAX} events in one second`;
     if (world.nowUs < endUs) return;
+    this.#simulatedS++;
     this.#run.finishInstant();
     this.#held.look();
     const [lost] = this.#held.lost();
-    if (lost === undefined) this.seconds.push(this.#readSecond());
+    if (lost === undefined) seconds.push(this.#readSecond());
     else this.problem = `${lost.name} did not stay fixed: it was ${lost.found} at ${lost.atUs / SECOND_US} s`;
   }
 

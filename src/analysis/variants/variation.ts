@@ -26,6 +26,8 @@ export interface Variant extends RunSpec {
   readonly hasRule?: true;
   /** The built-in tuner takes the place of a user's own team. */
   readonly hasBuiltInTuner?: true;
+  /** Its recorder may extrapolate the seconds in which nothing changes. */
+  readonly isShortened?: true;
 }
 
 export type Variation =
@@ -48,7 +50,8 @@ export type Variation =
   /** No tuning, and none of the run's own changes of this variable. It has this value, or else follows the hand-written rule. */
   | { readonly kind: "fixed"; readonly factor: Factor; readonly value: ParameterValue }
   | { readonly kind: "rule"; readonly factor: Factor }
-  | { readonly kind: "built_in_tuner" };
+  | { readonly kind: "built_in_tuner" }
+  | { readonly kind: "shortened" };
 
 export const UNTUNED = {
   kind: "parameter",
@@ -99,6 +102,8 @@ function applyVariation(run: Variant, variation: Variation): Variant {
       return { ...withoutChangesOf(run, variation.factor), hasRule: true };
     case "built_in_tuner":
       return { ...run, hasBuiltInTuner: true };
+    case "shortened":
+      return { ...run, isShortened: true };
   }
 }
 

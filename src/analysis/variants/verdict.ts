@@ -29,7 +29,10 @@ export type Verdict =
   | "no fixed value suits";
 
 /** Invariant: harm is named as soon as the run without tuning shows it. Every other verdict waits for the best fixed value. */
-export function judgeTuning({ agents, untuned, best }: Totals, band: Pick<Band, "rows">): Verdict {
+export function judgeTuning(
+  { agents, untuned, best }: Totals,
+  band: Pick<Band, "rows" | "isSearched">,
+): Verdict {
   if (untuned?.lost == null) return "pending";
   if (agents.breaksConstraint && !untuned.breaksConstraint) return "agents break a constraint";
   const isKeeping = untuned.breaksConstraint && !agents.breaksConstraint;
@@ -41,7 +44,7 @@ export function judgeTuning({ agents, untuned, best }: Totals, band: Pick<Band, 
   const suits = ({ works }: Band["rows"][number]): boolean =>
     works.every((one, at) => one ?? band.rows.every((row) => row.works[at] === null));
   if (isClearlyMore(best.lost, agents.lost))
-    return band.rows.some(suits) ? "agents are ahead" : "no fixed value suits";
+    return !band.isSearched || band.rows.some(suits) ? "agents are ahead" : "no fixed value suits";
   if (!best.breaksConstraint && band.rows.some((row) => row.value === best.value && suits(row)))
     return "fixed is enough";
   return isClearlyMore(agents.lost, best.lost) ? "fixed is ahead" : "tie";

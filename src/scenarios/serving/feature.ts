@@ -52,6 +52,7 @@ import { createReplica } from "./model/replica.ts";
 import { INITIAL_LIMITS, SETTINGS, settingsSchema } from "./model/settings.ts";
 import { createSourcePublisher } from "./model/source-publisher.ts";
 import { failedValidOf } from "./model/traffic.ts";
+import { varyingRate } from "./model/traffic-pattern.ts";
 import { clientNode, loadOn, readClients } from "./read-clients.ts";
 import { summarizeServing, takeServingSample } from "./readings.ts";
 import { readRequestFigures } from "./request-figures.ts";
@@ -303,6 +304,7 @@ function deploymentHooks({ parameters }: PlatformSetup<ServingParameters>): read
       setLoad: (requests) => ({ kind: "set_inference_load", target: "network", requests }),
       ...(parameters.trafficPattern === "varying" && {
         restorePattern: { kind: "restore_inference_load", target: "network" },
+        patternRate: (nowUs: number) => varyingRate(Number(parameters.requestsPerSecond), nowUs),
       }),
       readLoad: (nodes) => loadOn(clientNode(nodes), Number(parameters.requestsPerSecond)),
     }),

@@ -191,8 +191,22 @@ test("while the fixed values are behind a playing run, the run without tuning co
   const early = seen.find((band) => band.untuned.lost !== null);
   expect(early).toMatchObject({ untilS: 14, untuned: { lost: untuned.lost }, best: null, isComplete: false });
   // The round that ends at 4 s knows nothing of the surge, so its verdict is never given.
-  expect(seen.filter((band) => band.best !== null).map(({ untilS }) => untilS)).toEqual([14]);
+  expect(new Set(seen.flatMap(({ best, untilS }) => (best ? untilS : [])))).toEqual(new Set([14]));
   expect(best.lost).toBeLessThan(untuned.lost);
+}, 120_000);
+
+test("a playing run's best value is named before the band's edges, and stays while the surge goes on", async () => {
+  const { runner, read, settle, ask, specWith } = open();
+  const surge = specWith(configure(1.5, "app.load", 15));
+  const seen = [];
+  runner.store.subscribe(({ question }) => question && seen.push(read()));
+  ask(surge, 8, { isPlaying: true });
+  await new Promise((resolve) => runner.store.subscribe(({ question }) => question && resolve(null)));
+  ask(surge, 14, { isPlaying: true });
+  await settle();
+  const named = seen.slice(seen.findIndex(({ best }) => best !== null));
+  expect(named[0]).toMatchObject({ untilS: 8, best: { value: 16 }, isSearched: false });
+  expect(named.filter(({ best }) => best === null)).toEqual([]);
 }, 120_000);
 
 test.each([

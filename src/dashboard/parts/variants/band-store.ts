@@ -9,6 +9,7 @@
  */
 
 import { createStore, type StoreApi } from "zustand/vanilla";
+import type { LossSecond } from "#analysis/cluster/losses.ts";
 import {
   type BandQuestion,
   type BandRecords,
@@ -20,7 +21,7 @@ import {
   listBaselines,
   planFixedRun,
 } from "#analysis/variants/band-runs.ts";
-import { planBand } from "#analysis/variants/band-search.ts";
+import { type BandPlan, planBand } from "#analysis/variants/band-search.ts";
 import type { BandSubject } from "#analysis/variants/band-subject.ts";
 import { isClearlyMore } from "#analysis/variants/chance.ts";
 import { type RunSpec, varyRun } from "#analysis/variants/variation.ts";
@@ -62,6 +63,8 @@ interface Lane {
 
 /** The last round's verdict can be out of date once it is so many seconds old. */
 const LAG_MAX_S = 3;
+/** The losses of one second can be lower than their rate by this factor. */
+const RATE_FACTOR = 1.25;
 
 const NOTHING: BandState = { question: null, records: {}, problem: null };
 
@@ -70,6 +73,19 @@ function listLeadingRuns(question: BandQuestion): readonly BandRun[] {
   const chosen =
     factor && question.chosen !== null ? [planFixedRun(question, factor, question.chosen, false)] : [];
   return [...chosen, ...(untuned ? [untuned] : [])];
+}
+
+/** Whether the run without tuning has lost requests clearly faster since a round's end than in its last second. */
+function isOutdated(untuned: readonly LossSecond[], untilS: number): boolean {
+  const since = untuned.slice(untilS);
+  const expected = RATE_FACTOR * since.length * (untuned[untilS - 1]?.lost ?? 0);
+  return (
+    since.length >= LAG_MAX_S &&
+    isClearlyMore(
+      sumBy(since, ({ lost }) => lost),
+      expected,
+    )
+  );
 }
 
 export class BandRunner {
@@ -152,26 +168,21 @@ export class BandRunner {
     const [subject, request] = [this.#subject, this.#request];
     if (subject === undefined || request === undefined || !this.#isAsked) return;
     const { nowS, isPlaying, ...asked } = request;
-    const listPending = (): readonly BandRun[] =>
-      planBand({ ...asked, subject, untilS: this.#goalS }, this.#records).pending;
-    let pending = listPending();
-    if (pending.length === 0 && this.#goalS < nowS) {
+    const planRound = (): BandPlan => planBand({ ...asked, subject, untilS: this.#goalS }, this.#records);
+    let plan = planRound();
+    if (plan.pending.length === 0 && this.#goalS < nowS) {
       [this.#settledS, this.#goalS] = [this.#goalS, nowS];
-      pending = listPending();
+      plan = planRound();
     }
-    if (pending.length === 0) this.#settledS = this.#goalS;
+    if (plan.pending.length === 0) this.#settledS = this.#goalS;
     // While the run plays, the totals are those of the last round, so that none is ever missing for a moment.
     const untilS = Math.min(this.#goalS, (isPlaying && this.#settledS) || this.#goalS);
     const question = { ...asked, subject, untilS };
     const leading = listLeadingRuns(question).filter(({ id }) => this.#records[id]?.problem === undefined);
     const lengthOf = ({ id }: BandRun): number => this.#records[id]?.seconds.length ?? 0;
     const reachS = Math.min(nowS, ...leading.map(lengthOf));
-    const behind = { settledS: untilS, goalS: this.#goalS };
-    this.store.setState({
-      question: this.#isOutdated(question, reachS) ? { ...question, untilS: reachS, behind } : question,
-      records: this.#records,
-    });
-    const queue = [...leading.filter((one) => lengthOf(one) < nowS), ...pending];
+    this.store.setState({ question: this.#chooseShown(question, plan, reachS), records: this.#records });
+    const queue = [...leading.filter((one) => lengthOf(one) < nowS), ...plan.pending];
     if (this.store.getState().problem !== null) return;
     const isFree = (id: string): boolean => this.#lanes.every(({ ids }) => !ids.has(id));
     for (const lane of this.#lanes) {
@@ -181,15 +192,14 @@ export class BandRunner {
     }
   }
 
-  /** Whether the round has no verdict yet, or one from before a loss that the run without tuning has had since. */
-  #isOutdated(question: BandQuestion, reachS: number): boolean {
-    const { seconds = [] } = this.#records[listBaselines(question).untuned?.id ?? ""] ?? {};
-    if (Math.min(seconds.length, reachS) <= question.untilS) return false;
-    if (this.#settledS === undefined) return true;
-    const countLost = (untilS: number): number => sumBy(seconds.slice(0, untilS), ({ lost }) => lost);
-    return (
-      reachS - question.untilS >= LAG_MAX_S && isClearlyMore(countLost(reachS), countLost(question.untilS))
-    );
+  /** The last round if its verdict is up to date, else this round once it has named the best value, else only the leading runs. */
+  #chooseShown(last: BandQuestion, { best }: BandPlan, reachS: number): BandQuestion {
+    const untuned = this.#records[listBaselines(last).untuned?.id ?? ""]?.seconds.slice(0, reachS) ?? [];
+    const goalS = this.#goalS;
+    if (untuned.length <= last.untilS) return last;
+    if (this.#settledS !== undefined && !isOutdated(untuned, last.untilS)) return last;
+    if (best !== null && !isOutdated(untuned, goalS)) return { ...last, untilS: goalS };
+    return { ...last, untilS: reachS, behind: { settledS: last.untilS, goalS } };
   }
 
   async #advance(lane: Lane, run: RunSpec, { id, variations }: BandRun, untilS: number): Promise<void> {

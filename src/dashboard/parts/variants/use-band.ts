@@ -95,6 +95,7 @@ const NO_BAND: Band = {
   rule: null,
   builtIn: null,
   progress: { done: 0, total: 0 },
+  isSearched: false,
   isComplete: false,
   problem: null,
 };

@@ -120,6 +120,8 @@ export interface ClientFigures {
   readonly setLoad?: (perSecond: number) => Action;
   /** For traffic that varies by itself: the action that brings its pattern back after `setLoad`. */
   readonly restorePattern?: Action;
+  /** The requests a second that this pattern has at a time. They change only at whole seconds. */
+  readonly patternRate?: (nowUs: number) => number;
   /** The live variable that "Tune it yourself" offers unless the user chooses another, and what its low and its high values are good for. */
   readonly tradeOff?: { readonly variable: string; readonly ends: readonly [low: string, high: string] };
   /** A baseline for the agents, which runs outside the cluster. `start` returns the function that applies it once. */

@@ -12,8 +12,8 @@ const standingsOf = (agents, best, untuned) => ({
   best: typeof best === "object" ? best : run(best, { value: 12 }),
   untuned: typeof untuned === "number" ? run(untuned) : untuned,
 });
-const MIXED = { rows: [{ value: 12, works: [true, false] }] };
-const SUITED = { rows: [{ value: 12, works: [true, true] }] };
+const MIXED = { isSearched: true, rows: [{ value: 12, works: [true, false] }] };
+const SUITED = { isSearched: true, rows: [{ value: 12, works: [true, true] }] };
 const UNFINISHED = { value: 5, works: [true, null] };
 const BROKEN = { value: 12, breaksConstraint: true };
 
@@ -22,6 +22,7 @@ test.each([
   ["no fixed value suits", 100, 400, 45_170, { ...MIXED, rows: [...MIXED.rows, UNFINISHED] }],
   ["agents are ahead", 100, 400, 45_170, { ...MIXED, rows: [UNFINISHED] }],
   ["agents are ahead", 100, 400, 45_170, SUITED],
+  ["agents are ahead", 100, 400, 45_170, { ...MIXED, isSearched: false }],
   ["pending", 2_438, null, 45_170, MIXED],
   ["pending", 2_438, 4_659, run(null), MIXED],
   ["fixed is ahead", 7_199, 4_659, 45_170, MIXED],
@@ -44,6 +45,7 @@ const DATA = {
   variable: { name: "size", title: "batch size", value: 16 },
   tuner: "built-in",
   intervention: null,
+  changedS: null,
 };
 const tell = (verdict, standings, data = DATA) =>
   describeVerdict(verdict, standings, data, "day").sentences.join(" ").replaceAll("\u00a0", " ");
@@ -207,6 +209,14 @@ test("there is no verdict before the first request, and none is awaited from run
     "The batch size is still 16.",
     "The batch size is still 16.",
   ]);
+});
+
+test("after a surge, the headline waits for totals that have a whole second of it", () => {
+  const data = { ...DATA, path: [{ value: 16 }], trials: [], changedS: 10.4 };
+  const tellAt = (untilS) =>
+    writeHeadline(data, { ...standingsOf(0, 0, 0), sent: 90 }, { ...SUITED, untilS }, "run");
+  expect([8, 11, 12].map((untilS) => tellAt(untilS).tone)).toEqual(["pending", "pending", "neutral"]);
+  expect(tellAt(11).sentences[1]).toBe("Waiting for totals that include the last change…");
 });
 
 test.each(["tie", "fixed is enough", "fixed is ahead", "agents are ahead", "no fixed value suits"])(

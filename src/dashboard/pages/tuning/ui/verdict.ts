@@ -23,6 +23,8 @@ export interface Headline extends VerdictText {
   readonly hasTotals?: true;
 }
 
+const WAITING = "Waiting for totals that include the last change…";
+
 /** Who answers for the open run's losses. The agents do not, once somebody else has set or frozen a live variable. */
 export function findTuner({ tuner, intervention }: TuningData): Tuner {
   return intervention ? "off" : tuner;
@@ -106,5 +108,8 @@ export function writeHeadline(
   const verdict = judgeTuning(standings, band);
   const hasFailed = verdict === "pending" && band.problem !== null;
   if (hasFailed) return describePath(data);
+  // Totals without a whole second of the last change would judge conditions that are over.
+  if (data.changedS !== null && band.untilS < data.changedS + 1 && data.intervention === null)
+    return { tone: "pending", sentences: [describePath(data).sentences[0], WAITING] };
   return { ...describeVerdict(verdict, standings, data, period), hasTotals: true };
 }

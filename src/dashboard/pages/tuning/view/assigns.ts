@@ -131,6 +131,8 @@ export interface TuningData {
   readonly offers: readonly Offer[];
   /** Whether it has had an input beside those of its scenario's script. */
   readonly hasOwnInputs: boolean;
+  /** When such an input last changed the traffic or caused a fault; null if none has. */
+  readonly changedS: number | null;
   readonly isOwnService: boolean;
   /** The titles of the service's objectives. */
   readonly objectives: readonly string[];

@@ -71,6 +71,14 @@ function readConditions({ faults, world }: Run, hasTraffic: boolean): readonly C
   }));
 }
 
+function findLastChangeS({ notes, world }: Run): number | null {
+  const change = notes.findLast((note) => {
+    const { role, retunes } = observedSpec(world, note.record.action) ?? {};
+    return (role === "fault" || retunes === "live") && !isScripted(world, note);
+  });
+  return change ? change.record.atUs / SECOND_US : null;
+}
+
 function listAlsoTuned({ world: { nodes, scenario } }: Run, name: string): readonly string[] {
   const tried = readTuning(nodes).trials.flatMap(({ source, changes }) => (source === "live" ? changes : []));
   const others = new Set(tried.flatMap(({ variable }) => (variable === name ? [] : variable)));
@@ -133,6 +141,7 @@ function readTuningData(
     suggestion: reading?.suggestion ?? null,
     offers: (variable.isLive ? [traffic, slow] : [handwriting ?? traffic]).filter((offer) => offer !== null),
     hasOwnInputs: run.notes.some((note) => !isScripted(run.world, note)),
+    changedS: findLastChangeS(run),
     // A service that has named no requests shows only in its live variables.
     isOwnService: team === "own team" || (clients ? clients.service !== undefined : leading?.isLive === true),
     objectives: listServiceObjectives(nodes).map(({ title }) => title),
