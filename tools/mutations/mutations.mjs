@@ -47,7 +47,7 @@ export const MUTATIONS = [
     id: "large-steps",
     what: "the search for a gain may go far from the proven values",
     file: "src/mabeam/tuning/live/landscape.ts",
-    replace: ["!takesSmallSteps(scene) || isSmallStep(scene, values)", "true"],
+    replace: ["(isSmallStep(scene, values) && !undoesMove(scene, values))", "!undoesMove(scene, values)"],
     tests: ["src/mabeam/tuning/live/plan.test.ts"],
   },
   {
