@@ -31,7 +31,7 @@ export function effectText(
 
 /** The reasons for accepting the two kinds of proposal that have no trial. */
 export const REASONS_WITHOUT_TRIAL = {
-  range: "no limit is known to be at risk within this range",
+  range: "the range is not known to push this interest past its limit",
   in_force: "the controller has kept this value in force, within the pre-approved range",
 } as const;
 

@@ -7,12 +7,14 @@ import { openFigure } from "#testing/testkit/figure-run.ts";
 import { readVariableTrack } from "../view/variable-track.ts";
 import { VariableCard } from "./variable-card.tsx";
 
-async function drawCard(ranges: string): Promise<Element> {
+async function drawCard(ranges: string, change = {}): Promise<Element> {
   const preset = { ...DEFAULT_SCENARIO.preset, nodes: 3, agentsPerNode: 1, tuning: "off", ranges };
   const figure = await openFigure({ scenario: "platform", page: "overview", preset, startUs: 1_500_000 });
   const track = readVariableTrack(figure.simulation(), { variable: "inference_batch_size" });
   const holder = document.createElement("div");
-  holder.innerHTML = renderToStaticMarkup(<VariableCard track={track} rules={undefined} push={() => 0} />);
+  holder.innerHTML = renderToStaticMarkup(
+    <VariableCard track={{ ...track, ...change }} rules={undefined} push={() => 0} />,
+  );
   return holder;
 }
 
@@ -28,4 +30,11 @@ test("the track shades the agents' range from one end to the other, and nothing 
     expect.closeTo(1 - Number.parseFloat(right) / 100),
   ]);
   expect((await drawCard("")).querySelector(".range-shade")).toBeNull();
+});
+
+test("a frozen value is labelled as such", { timeout: 60_000 }, async () => {
+  const readLabel = (card) =>
+    card.querySelector('[data-kind="current"] span:not(.visually-hidden)')?.textContent;
+  expect(readLabel(await drawCard("", { isFrozen: true }))).toBe("frozen");
+  expect(readLabel(await drawCard(""))).toBeUndefined();
 });

@@ -89,10 +89,10 @@ export const VariableCard = memo(function VariableCard({
 });
 
 /** The most important first. */
-function marksOf({ value: current, previous, tried, range }: VariableTrack): readonly Mark[] {
+function marksOf({ value: current, isFrozen, previous, tried, range }: VariableTrack): readonly Mark[] {
   const others = tried.map(({ value, outcome }): Mark => ({ value, kind: outcome, label: outcome }));
   return [
-    { value: current, kind: "current", label: "now" },
+    { value: current, kind: "current", label: isFrozen ? "frozen" : "now" },
     ...others.filter(({ kind }) => kind === "trying"),
     ...(previous === null ? [] : [{ value: previous, kind: "previous", label: "before" } as const]),
     ...(["min", "max"] as const).flatMap((label): Mark[] =>
@@ -122,7 +122,7 @@ function Marks({ track }: { readonly track: VariableTrack }): ReactNode {
   );
   const labelled = withoutOverlap(
     placed.flatMap(({ kind, value, share, label }) =>
-      kind === "current" ? [] : { value, label, ...spanOf(share, textWidth(label, 13)) },
+      kind === "current" && !track.isFrozen ? [] : { value, label, ...spanOf(share, textWidth(label, 13)) },
     ),
   )
     .filter(({ label }, at, all) => all.findIndex((one) => one.label === label) === at)

@@ -26,6 +26,7 @@ export interface VariableTrack {
   readonly spec: VariableSpec;
   readonly range: VariableRange | undefined;
   readonly value: VariableValue;
+  readonly isFrozen: boolean;
   readonly previous: VariableValue | null;
   /** Newest first, each value once. */
   readonly tried: readonly TriedMark[];
@@ -40,7 +41,7 @@ const TRIED_MAX = 4;
 export function readVariableTrack(run: Run, { variable: name, actionUs }: Focus): VariableTrack | null {
   if (name === undefined) return null;
   const { nodes, scenario } = run.world;
-  const { spec, history = [] } = variableOf(readTeam(nodes), name) ?? {};
+  const { spec, history = [], isFrozen = false } = variableOf(readTeam(nodes), name) ?? {};
   const current = history.at(-1);
   if (spec === undefined || current === undefined) return null;
   const inForce = readControl(nodes, name)?.value ?? current.value;
@@ -65,6 +66,7 @@ export function readVariableTrack(run: Run, { variable: name, actionUs }: Focus)
     spec,
     range: readFeatureVariable(nodes, name)?.range,
     value: inForce,
+    isFrozen,
     previous: history.findLast(({ value }) => value !== inForce)?.value ?? null,
     tried: tried.slice(0, TRIED_MAX),
     goals: readCurrentGoals(nodes).filter(

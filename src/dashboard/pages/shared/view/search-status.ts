@@ -102,7 +102,7 @@ function obstacleOf(run: Run, name: string): string | undefined {
   )
     return "Your value waits until the last change has ended its probation.";
   return variableOf(team, name)?.isFrozen
-    ? `Frozen: nobody can propose or force a value of ${plainName}.`
+    ? `Frozen: nobody can change ${plainName}, and neither can the controller.`
     : undefined;
 }
 

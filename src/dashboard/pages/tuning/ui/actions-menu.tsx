@@ -122,12 +122,12 @@ function listChanges(
     isFrozen
       ? {
           title: "Unfreeze",
-          description: "Allows proposals again",
+          description: "Allows proposals and the controller again",
           run: () => act({ kind: "release", target }),
         }
       : {
           title: "Freeze",
-          description: "Refuses all proposals, the agents' and yours",
+          description: "Stops the controller, and refuses all proposals",
           run: () => act({ kind: "freeze", target }),
         },
     {

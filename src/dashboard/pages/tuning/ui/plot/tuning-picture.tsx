@@ -416,7 +416,10 @@ export function labelPath(
         ];
   const ofRanges = approved.toReversed().map(
     (range): WantedLabel => ({
-      texts: [describeApproved(range), "pre-approved"],
+      texts:
+        data.isFrozen && range.toS === null
+          ? ["pre-approved, but frozen", "frozen"]
+          : [describeApproved(range), "pre-approved"],
       tone: "vote",
       places: listPlacesAlong(yOf(range.bound), xOf(range.fromS), xOf(range.toS ?? spanS[1])),
     }),
