@@ -28,6 +28,7 @@ const RAISED = {
   control: { cause: "backlog", from: 4, base: 4, load: 200 },
 };
 const LEARNT = { ...upTo(30), cure: { variable: "size", load: 200 } };
+const OVERSHOT = { ...RAISED, ...upTo(32), value: 32, flow: flowOf(600), isLate: true, isJustMoved: true };
 const DOWN = { range: { variable: "size", sign: -1, bound: 1 }, start: 40, value: 40 };
 const EVEN = { variable: { spec: SPEC, validate: (value) => (value % 2 === 0 ? undefined : "is odd") } };
 
@@ -77,6 +78,13 @@ test.each([
       isJustMoved: true,
     },
     [6, "late"],
+  ],
+  ["halves a jump to the bound after which answers are late", OVERSHOT, [16, "late"]],
+  ["stays at the bound if that does not keep up", { ...OVERSHOT, flow: flowOf(600, 500) }, undefined],
+  [
+    "does not return to a half that had a backlog",
+    { ...OVERSHOT, control: { ...RAISED.control, from: 16 } },
+    undefined,
   ],
   [
     "goes back from a value that answers less",

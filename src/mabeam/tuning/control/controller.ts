@@ -114,16 +114,31 @@ function isTooLarge(situation: Situation, { cause, from }: Control): boolean {
 }
 
 /**
+ * The first moment of a surge can show far too little capacity, so that a jump overshoots. At the bound no step up can test that,
+ * so half the value is tried, unless the controller has just come from there.
+ */
+function findRetreat(situation: Situation, { cause, from, base }: Control): number | undefined {
+  const { flow, range, value } = situation;
+  const half = scaled(situation, value, 1 / STEP.again);
+  const isOvershot = cause === "backlog" && value === range.bound && flow.answered > KEEPS_UP * flow.load;
+  return isOvershot && wasRaised(situation) && range.sign * (half - base) > 0 && half !== from
+    ? half
+    : undefined;
+}
+
+/**
  * Late answers without a growing backlog mean a standing queue, or too large a value, such as a batch on slow machines. The model
  * tells which. If a step down is wrong, a backlog shows that at once, and measures the capacity.
  */
 function answerLateness(situation: Situation): Pick<Move, "value" | "anchor"> {
   const { range, value, start, flow, anchor, isQueueing, control } = situation;
   if (needsCure(situation)) return { value: range.bound, anchor };
-  if (control !== undefined && isTooLarge(situation, control)) {
-    const lower = scaled(situation, control.from, 1 / STEP.late);
-    return { value: lower, anchor: { value: lower, capacity: MARGIN * flow.load } };
-  }
+  const lower =
+    control &&
+    (isTooLarge(situation, control)
+      ? scaled(situation, control.from, 1 / STEP.late)
+      : findRetreat(situation, control));
+  if (lower !== undefined) return { value: lower, anchor: { value: lower, capacity: MARGIN * flow.load } };
   if (anchor !== null && !isQueueing && range.sign * (value - start) > 0)
     return { value: approach(situation, anchor), anchor };
   const isMeasured = anchor === null || !isQueueing;
