@@ -168,7 +168,7 @@ test("with keys only, a digit is drawn, the notes follow, and Escape leaves the 
   await expect(scene(page, "contest")).toContainText(caption);
   await expect(page).not.toHaveURL(/:kill:n\d/);
   await pass(page, "contest", "surge");
-  await expect(scene(page, "overload")).toContainText("Watch the queues");
+  await expect(scene(page, "overload")).toContainText("A full queue");
 
   await page.keyboard.press("Escape");
   await expect(page.getByRole("navigation", { name: "Pages" })).toBeVisible();
@@ -180,7 +180,7 @@ test("with keys only, a digit is drawn, the notes follow, and Escape leaves the 
   await expect(scene(page, "surge")).toBeVisible();
   await expect(button(page, "10× traffic")).toBeVisible();
   await pass(page, "surge");
-  await expect(scene(page, "overload")).toContainText("Watch the queues");
+  await expect(scene(page, "overload")).toContainText("A full queue");
   await expect(page).toHaveURL(/inference_batch_size/);
   await expect(button(page, "Resume the demo")).toHaveCount(0);
 

@@ -21,6 +21,7 @@ test("a lesson's link shows its guesses in the section, also after a reload, and
   await expect(page).not.toHaveURL(/step=/);
   await page.reload();
   await expect(guesses).toHaveCount(3);
+  await expect(page.locator("#still")).toHaveCount(0);
   expect(await axeFindingsInBothThemes(page)).toEqual([]);
   await page.getByRole("link", { name: "Open the run of this link" }).click();
   await waitForRun(page, (run) => run.scenario === "two-halves" && run.nowUs === 2_600_000);

@@ -46,7 +46,7 @@ const FAULTY: Readonly<Record<string, readonly [html: string, fault: RegExp]>> =
     /overlaps/,
   ],
   "an upright label on another": [
-    svg(`${LABEL}<text transform="translate(30 58) rotate(-90)">Upright</text>`),
+    svg(`${LABEL}<text transform="translate(30 58) rotate(-90)" font-size="12">Upright</text>`),
     /overlaps "Upright"/,
   ],
   "an opaque box": [box("") + box(`${OVER}; background: red`, ""), /is covered by .*div$/],
