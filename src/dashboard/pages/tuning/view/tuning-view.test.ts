@@ -3,6 +3,7 @@
 import { expect, test } from "vitest";
 import { installConsole } from "#beam/world/console.ts";
 import { loadPlatformConsole } from "#elixir/platform/index.ts";
+import { playFeatures, SMALL_SERVICE } from "#testing/testkit/sim/run-with-features.ts";
 import { openTuned, workFeature } from "#testing/testkit/sim/tuned-platform.ts";
 import { createTuningView } from "./tuning-view.ts";
 
@@ -31,6 +32,19 @@ test("a forced value and its rollback each have their cause and their evidence",
     variable: { name: "momentum" },
     path: [{ cause: "start" }],
   });
+});
+
+test.each([
+  ["generate 200 inference requests per second", 2],
+  ["crash n3", 2],
+  ["slow n3 by 2", 2],
+  ["slow every machine by 2", 2],
+  ["freeze momentum", null],
+  ["propose momentum = 0.5", null],
+])("after “%s”, the conditions last changed at %s", (action, changedS) => {
+  const { run } = playFeatures({ ...SMALL_SERVICE, with: "serving" }, `at 2 s: ${action}`);
+  run.advance(2_500_000, Number.POSITIVE_INFINITY);
+  expect(createTuningView().render(run, { playing: false }, {}).data.changedS).toBe(changedS);
 });
 
 test("a freeze is remembered after its release, and a variable of the training does not count", async () => {

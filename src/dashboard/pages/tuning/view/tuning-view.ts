@@ -4,7 +4,7 @@ import { readLosses, readLossSeconds } from "#analysis/cluster/losses.ts";
 import { readSurge } from "#analysis/cluster/surge.ts";
 import { joinFaults, listRecent } from "#analysis/faults/fault.ts";
 import { variableNames, variableWords } from "#analysis/narration/variable-wording.ts";
-import { observedSpec } from "#analysis/run/action-role.ts";
+import { observedSpec, roleOf } from "#analysis/run/action-role.ts";
 import { isScripted } from "#analysis/run/input-note.ts";
 import type { Run } from "#analysis/run/run.ts";
 import { isTrainingBesideService, readSearchedVariables } from "#analysis/trials/in-play.ts";
@@ -73,8 +73,9 @@ function readConditions({ faults, world }: Run, hasTraffic: boolean): readonly C
 
 function findLastChangeS({ notes, world }: Run): number | null {
   const change = notes.findLast((note) => {
-    const { role, retunes } = observedSpec(world, note.record.action) ?? {};
-    return (role === "fault" || retunes === "live") && !isScripted(world, note);
+    const { action } = note.record;
+    const isChange = roleOf(world, action) === "fault" || observedSpec(world, action)?.retunes === "live";
+    return isChange && !isScripted(world, note);
   });
   return change ? change.record.atUs / SECOND_US : null;
 }
