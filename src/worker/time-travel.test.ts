@@ -123,6 +123,18 @@ describe("branches", () => {
   });
 });
 
+test("a paused run's histogram has all events, although an earlier frame has drawn its newest bin", () => {
+  const { driver, give } = paused(1_010_000);
+  const view = createView("timeline");
+  const draw = () => view.render(driver.run, driver.driving(), {}, driver.timeline).density.counts;
+  const earlier = draw();
+  give({ kind: "seek", us: 1_090_000 });
+  expect(draw()).toHaveLength(earlier.length);
+  expect(draw().at(-1)).toBeGreaterThan(earlier.at(-1));
+  expect(draw().reduce((sum, count) => sum + count, 0)).toBe(driver.run.world.events);
+  expect(draw()).toBe(draw());
+});
+
 test("the timeline says what is recorded, how dense it was, and marks what happened", () => {
   const { look, driver, give } = paused(SECOND_US);
   give({ kind: "run_until", us: 3 * SECOND_US });

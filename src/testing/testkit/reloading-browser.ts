@@ -92,12 +92,11 @@ export async function visit(
     },
     /** All that a resumed run must have in common with a replay. */
     readFacts() {
-      const { run, branch } = timeline;
-      const { recording: _, density: _drawn, runId: _id, ...drawn } = page.view("timeline");
+      const { run } = timeline;
+      const { recording: _, runId: _id, ...drawn } = page.view("timeline");
       return {
         hash: run.world.hash(),
         checks: run.checks.states(),
-        histogram: [branch.density.binUs, branch.density.counts.slice()],
         timeline: drawn,
         pages: Object.fromEntries(["run", ...views].map((name) => [name, page.view(name)])),
       };

@@ -13,9 +13,9 @@ export function createTimelineView(): LiveView<"timeline"> {
   let drawn = "";
   return {
     name: "timeline",
-    render(_run, { runId }, _params, given) {
+    render(_run, { runId, playing, seekPercent }, _params, given) {
       const timeline = ensure(given, "the timeline is drawn with a timeline");
-      const key = densityKey(timeline);
+      const key = densityKey(timeline, !playing && seekPercent === null);
       // A sent array is transferred to the page, so a new one is built only when the data has changed.
       if (key !== drawn) {
         drawn = key;
@@ -62,7 +62,8 @@ function recipeOf({ fork, given, left }: Branch): BranchRecipe {
   return { forkSteps: fork.steps, inputs: given, left };
 }
 
-/** Changes when a bin is added. Growth of the newest bin is not shown until then. */
-function densityKey({ branch }: Timeline): string {
-  return `${branch.id} ${branch.density.binUs} ${branch.density.counts.length}`;
+/** Changes when a bin is added. The newest bin's growth is shown only at rest, where the picture must not depend on earlier frames. */
+function densityKey({ branch }: Timeline, isAtRest: boolean): string {
+  const { binUs, counts } = branch.density;
+  return `${branch.id} ${binUs} ${counts.length} ${isAtRest ? counts.at(-1) : ""}`;
 }
