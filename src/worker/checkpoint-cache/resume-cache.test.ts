@@ -117,6 +117,21 @@ test.each([
     "a changed name",
     (store, id, state) => store.put("states", { ...state, names: state.names.toReversed() }, id),
   ],
+  [
+    "a changed text that the run's hash does not cover",
+    (store, id, state) => {
+      const at = Buffer.from(state.bytes).indexOf("importance");
+      expect(at).toBeGreaterThan(0);
+      return store.put("states", { ...state, bytes: state.bytes.with(at, state.bytes[at] + 1) }, id);
+    },
+  ],
+  [
+    "a changed place",
+    async (store, id) => {
+      const entry = await store.get("entries", id);
+      return store.put("entries", { ...entry, place: { ...entry.place, steps: 1 } });
+    },
+  ],
   ["a missing state", (store, id) => store.delete("states", id)],
   ["a state of another shape", (store, id) => store.put("states", "text", id)],
   ["an entry of another shape", (store, id) => store.put("entries", { id, place: null })],
@@ -154,6 +169,25 @@ test.each([
   await tab.send({ kind: "seek", us: LINK.seekUs });
   expect(await listStored()).toEqual([]);
   expect(tab.readFacts().hash).toBe((await replay(LINK)).hash);
+});
+
+test("a run that has gone past a violation stops at it again, as a replay does", async () => {
+  stubStorage();
+  const link = {
+    scenario: "rate-limiting",
+    seed: 1,
+    defects: ["rate_limit_key_per_request"],
+    inputs: [],
+    seekUs: 20_000_000,
+  };
+  const tab = await visit(link);
+  const stoppedUs = tab.run().nowUs;
+  expect(stoppedUs).toBeLessThan(link.seekUs);
+  await tab.send({ kind: "step_event" });
+  await tab.send({ kind: "seek", us: link.seekUs });
+  expect(tab.run().nowUs).toBe(link.seekUs);
+  expect((await listStored()).filter(({ place }) => place.nowUs > stoppedUs)).toEqual([]);
+  expect((await visit(link)).readFacts()).toEqual(await replay(link));
 });
 
 test("a run that stops with an error loses its checkpoints", async () => {
