@@ -3,6 +3,9 @@ import { syncBuiltinESMExports } from "node:module";
 import vm from "node:vm";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { runProgram } from "#worker/program/run-program.ts";
+import { readRunKey } from "./checker/shared-runs.ts";
+import { listParts } from "./checker/verify-chapter.tsx";
+import { figuresOf } from "./model/contents.ts";
 import { chapterOf } from "./testkit/chapters.ts";
 import { verifyChapter } from "./testkit/verify.ts";
 
@@ -141,3 +144,23 @@ test("figures with the same run share it, and each shows what it does alone", as
   for (const one of figures) Object.assign(alone, (await check(one)).facts);
   expect(facts).toEqual(alone);
 });
+
+test.each([
+  ["only its times", "until: 3 s", 1],
+  ["its seed", "until: 2 s\nseed: 2", 2],
+  ["a parameter", "until: 2 s\nset: limit = 20", 2],
+  ["a seeded bug", "until: 2 s\nbug: rate_limit_key_per_request", 2],
+  ["its plan", "until: 2 s\nplan: at 1.5 s: crash n1", 2],
+])(
+  "a figure that differs from another in %s shares its run only if the runs are equal",
+  async (_, lines, runs) => {
+    const figures = ["until: 2 s", lines].map(
+      (own, at) =>
+        `~~~figure f${at}\ntitle: T\nscenario: rate-limiting\nfrom: 1 s\nbutton: Play\n${own}\n~~~\n`,
+    );
+    const chapter = chapterOf(`# T\n## A\n${figures.join("")}`, "1-t.md");
+    // A figure with a mistake would get a run of its own for that reason.
+    for (const figure of figuresOf(chapter)) expect(await readRunKey(figure)).toBeDefined();
+    expect(await listParts(chapter)).toHaveLength(runs);
+  },
+);
