@@ -205,6 +205,6 @@ describe("requests", () => {
 test.each(SEEDED_BUGS)("$checker finds $id", ({ id, checker, ...bug }) => {
   const { parameters, planned } = campaignSetup(scenarioNamed("serving", bug.parameters), [id]);
   const run = new Run({ ...optionsFor("serving", 1, parameters), defects: [id], inputs: planned });
-  run.advance(Math.max(6 * SECOND_US, ...planned.map(({ atUs }) => atUs)), Number.POSITIVE_INFINITY);
+  run.advance(Math.max(8 * SECOND_US, ...planned.map(({ atUs }) => atUs)), Number.POSITIVE_INFINITY);
   expect(run.checks.firstViolation?.checker).toBe(checker);
 });

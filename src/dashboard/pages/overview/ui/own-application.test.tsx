@@ -288,10 +288,10 @@ it("keeps a state that a restart has reset during the fault, and gives its timel
 
 it("does not open a figure on an incident that was over before its start", async () => {
   const code = readFileSync(fixture("labels"), "utf8");
-  const plan = "plan: at 8 s: fault token_expired";
-  const { outcome, opened } = await openJobsFigure(code, "from: 7 s", "until: 9 s", plan);
+  const plan = "plan: at 10 s: fault token_expired";
+  const { outcome, opened } = await openJobsFigure(code, "from: 9 s", "until: 11 s", plan);
   expect(outcome).toMatchObject({ text: expect.stringMatching(/^Token expired/) });
-  const start = opened.seek(7_000_000);
+  const start = opened.seek(9_000_000);
   expect(start.run.incident).toMatchObject({ cause: { kind: "unknown" }, status: "fixed" });
   expect([start.outcome.tone, start.steps]).toEqual(["neutral", []]);
 });
