@@ -18,7 +18,7 @@ import {
   poolPulses,
   type Usual,
 } from "../measure/index.ts";
-import { isFree, listLooseValues, valuesBeforeRecent } from "../memory/index.ts";
+import { isFree, listUndoableValues, valuesBeforeRecent } from "../memory/index.ts";
 import {
   type Finding,
   findApprovedRange,
@@ -130,11 +130,11 @@ function undoChanges(tick: Tick): TuningCommand | undefined {
     isLosing ||
     (backlog && isStalled(backlog, monitor.usual)) ||
     isAnyNodeLate(slos, isTrialOld ? monitor.pulses : tick.settled, monitor.usual);
-  const earlier = hasLoadRisen || !(isLosing || backlog) ? listLooseValues(memory) : memory.earlier;
+  const earlier = listUndoableValues(memory, hasLoadRisen || !(isLosing || backlog));
   const values = isLoss ? earlier[0]?.values : backlog && valuesBeforeRecent(earlier, nowUs);
   const undo = values && planUndo(tick.view, tick.study, { values, warning: isLosing ? "slo" : "backlog" });
   const doubt = !isLosing && !backlog ? "few_nodes" : hasLoadRisen && !isLoss ? "surge" : undefined;
-  return undo && doubt ? { ...undo, doubt } : undo;
+  return undo && { ...undo, ...(doubt && { doubt }), ...(hasLoadRisen && { hasLoadRisen }) };
 }
 
 function isLate({ slos, settled, isLosing }: Tick): boolean {

@@ -72,7 +72,7 @@ function restore(
   });
 }
 
-export function applyUndo(draft: Draft, { from, values, warning, doubt }: Undo): void {
+export function applyUndo(draft: Draft, { from, values, warning, doubt, hasLoadRisen }: Undo): void {
   const { state } = draft;
   const changes = changesTo(state, values);
   const { study } = criteriaOf(draft.loop, changes);
@@ -88,8 +88,7 @@ export function applyUndo(draft: Draft, { from, values, warning, doubt }: Undo):
   const restored = valuesInForce(draft.state, Object.keys(from));
   const undone = afterUndo(before, restored, nowUs, doubt);
   // Harm that came late also leaves late. Only an overload cannot wait for that.
-  const waitUntilUs =
-    doubt === "surge" || followsRise(before) || warning === "constraint" ? 0 : nowUs + DRAIN_US;
+  const waitUntilUs = hasLoadRisen || followsRise(before) || warning === "constraint" ? 0 : nowUs + DRAIN_US;
   reviseStudy(draft, study.id, { memory: { ...undone, waitUntilUs } });
   changeEpoch(draft, study.id, "undo", before);
   reviseStudy(draft, study.id, { load: studyOf(state[TUNING], study.id).load });

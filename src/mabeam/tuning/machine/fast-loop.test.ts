@@ -209,6 +209,18 @@ describe("the guard", () => {
     expect(log.memory().waitUntilUs > log.nowUs).toBe(waits);
   });
 
+  test.each([
+    ["an outage", OUTAGE, true],
+    ["a surge", { ...SURGE, bad: 12 }, false],
+  ])(
+    "after undoing the changes in %s, the trials wait only if the load has not risen",
+    (_what, beat, waits) => {
+      const log = openTuned();
+      log.pulse(6, beat);
+      expect([log.size(), log.memory().waitUntilUs > log.nowUs]).toEqual([4, waits]);
+    },
+  );
+
   test("does not wait when an outage that is being repaired comes back", () => {
     const log = openLog();
     log.pulse(150);

@@ -135,6 +135,8 @@ export function mayMissPass({ study, slos, memory, agreed, readings, nowUs }: Wa
     own.slice(own.findLastIndex((one) => !isSettled(one)) + 1),
   );
   const last = newest(settled, 1);
+  // The guard has just undone a change, and the surge has shown under the restored values too.
+  if (last.length === 0 && memory.misses.followsLoad && memory.missedUs > memory.changedUs) return false;
   const isSilent = (slo: Slo): boolean => eventsIn(outcomesIn(slo, last)) === 0;
   if (last.length > 0 && slos.some((slo) => memory.misses.slos.includes(slo.id) && isSilent(slo)))
     return false;

@@ -22,6 +22,7 @@ export {
   type ChangeKind,
   followsRise,
   listLooseValues,
+  listUndoableValues,
   newMemory,
   RECENT_US,
   valuesBeforeRecent,

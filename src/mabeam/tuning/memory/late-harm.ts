@@ -5,7 +5,7 @@ import { typicalLevel } from "../measure/index.ts";
 import type { Doubt, EarlierValues, Values, Warning } from "../model/index.ts";
 import { currentReadings, isBeyond, LEVEL, listBreached, settleUsOf, type Watch } from "./developments.ts";
 import { isSameLoad } from "./failures.ts";
-import { DELAY_MAX_US, followsRise, listLooseValues } from "./remember.ts";
+import { DELAY_MAX_US, listUndoableValues } from "./remember.ts";
 
 /** The loss in the objective against earlier values under the same load, its standard errors, and the windows that must show it. */
 const REGRESSION = { gain: 0.08, z: 3, windows: 12 } as const;
@@ -36,7 +36,7 @@ export function findLateHarm(
 ): { readonly values: Values; readonly warning: Warning; readonly doubt?: Doubt } | undefined {
   const { memory, nowUs } = watch;
   const { misses, missedUs, earlier } = memory;
-  const undoable = followsRise(memory) ? listLooseValues(memory) : earlier;
+  const undoable = listUndoableValues(memory);
   if (misses.isSevere) return undoable[0] && { values: undoable[0].values, warning: "slo" };
   const last = earlier.at(-1);
   if (last !== undefined && isSameLoad(last.load, memory.load) && listBreached(watch).length > 0)

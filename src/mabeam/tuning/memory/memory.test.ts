@@ -167,6 +167,12 @@ test.each([
   ],
   ["an outage after a user's change", missedAt(stepTo(CHANGED, 10, 64, "firm"), 18), DOWN, [4, "slo"]],
   ["a surge after a user's change", surged(stepTo(CHANGED, 10, 64, "firm")), DOWN, undefined],
+  [
+    "an outage under a load that has risen long after a user's change",
+    missedAt({ ...stepTo(CHANGED, 10, 64, "firm"), load: 800 }, 18),
+    DOWN,
+    undefined,
+  ],
   ["a surge after a step for a gain", surged(CHANGED), DOWN, [4, "slo"]],
   ["a minor miss that has just begun", missedAt(CHANGED, 18, MINOR), 50, undefined],
   ["a minor miss that lasts", missedAt(CHANGED, 16, MINOR), 50, [4, "slo"]],
@@ -317,4 +323,17 @@ test.each([
 ])("a wide trial %s", (_what, bad, missedS, waits) => {
   const memory = { ...START, misses: SEVERE, missedUs: missedS * S };
   expect(mayMissPass(watchOf(memory, { ms: 300, bad }))).toBe(waits);
+});
+
+test.each([
+  ["starts at once in a surge that outlasts an undo", 19.2, false],
+  ["waits for the effect of a repair", 19.8, true],
+])("before any node has settled, a wide trial %s", (_what, changedS, waits) => {
+  const misses = { ...SEVERE, followsLoad: true };
+  const watch = watchOf(
+    { ...START, misses, missedUs: 19.5 * S, changedUs: changedS * S },
+    { ms: 300, bad: 36 },
+  );
+  const readings = watch.readings.map((one) => ({ ...one, ageUs: 0 }));
+  expect(mayMissPass({ ...watch, readings })).toBe(waits);
 });

@@ -68,6 +68,20 @@ export function listLooseValues({ earlier }: Memory): readonly EarlierValues[] {
   return earlier.slice(earlier.findLastIndex(({ isFirm }) => isFirm) + 1);
 }
 
+/**
+ * The earlier values that the guard may go back to. A firm change stays if something else may explain the warning, or if the load
+ * has risen since, because the values before it have never met that load.
+ */
+export function listUndoableValues(
+  memory: Memory,
+  isExplained = followsRise(memory),
+): readonly EarlierValues[] {
+  const { earlier, load } = memory;
+  const firmLoad = earlier.findLast(({ isFirm }) => isFirm)?.load ?? null;
+  const hasRisen = !isSameLoad(firmLoad, load) && Number(load) > Number(firmLoad);
+  return isExplained || hasRisen ? listLooseValues(memory) : earlier;
+}
+
 /** The values from before the recent changes among these; undefined if none is recent. */
 export function valuesBeforeRecent(earlier: readonly EarlierValues[], nowUs: number): Values | undefined {
   return earlier.find(({ leftUs }) => nowUs - leftUs < RECENT_US)?.values;

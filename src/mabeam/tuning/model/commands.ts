@@ -106,6 +106,8 @@ export type TuningCommand =
       readonly values: Values;
       readonly warning: Warning;
       readonly doubt?: Doubt;
+      /** The pulses show a rise of the load, which the slower windows may not have noted yet. */
+      readonly hasLoadRisen?: boolean;
     }
   /** The guard ends the lease of a trial whose nodes miss an SLO. */
   | { readonly kind: "stop"; readonly trial: number; readonly finding: Finding }

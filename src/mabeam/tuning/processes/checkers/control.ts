@@ -3,7 +3,7 @@
 import type { Node } from "#beam/kernel/index.ts";
 import { readTeam } from "../../../platform/readings/team.ts";
 import { variableOf } from "../../../variables/index.ts";
-import { followsRise, isFree, listLooseValues } from "../../memory/index.ts";
+import { isFree, listUndoableValues } from "../../memory/index.ts";
 import { boundName, loopOf, studyOf, type Trial, TUNING } from "../../model/index.ts";
 import { changeText } from "../node/narrate.ts";
 import { changedTrials, idleConfigOn, type LoopState, lastingChecker, stepChecker } from "./observers.ts";
@@ -79,7 +79,7 @@ export const returnsFirst = stepChecker<Trial>(
         .find(({ id }) => id === trial.study)
         ?.variables.every((one) => isFree(before, one));
       if (memory === undefined || !memory.misses.isSevere || !isAllFree) return undefined;
-      const [first] = followsRise(memory) ? listLooseValues(memory) : memory.earlier;
+      const [first] = listUndoableValues(memory);
       const changed = Object.keys(memory.values).find(
         (name) => first && first.values[name] !== memory.values[name],
       );
