@@ -24,7 +24,7 @@ test("a rejection gets a note with the measurement, which is not part of the run
   expect(events).not.toEqual([]);
   expect([answer, ...events].filter((text) => text.includes("The agents rejected"))).toEqual([]);
   expect(notesOf(session)).toEqual([
-    "The agents rejected it, 0 for and 5 against. Reason: measured worse (mean validation loss 0.27 → 0.35).",
+    "The agents rejected it, 0 for and 5 against. Reason: measured worse (mean validation loss 0.21 → 0.44).",
   ]);
 }, 60_000);
 
