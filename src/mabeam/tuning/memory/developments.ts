@@ -136,7 +136,8 @@ export function mayMissPass({ study, slos, memory, agreed, readings, nowUs }: Wa
   );
   const last = newest(settled, 1);
   // The guard has just undone a change, and the surge has shown under the restored values too.
-  if (last.length === 0 && memory.misses.followsLoad && memory.missedUs > memory.changedUs) return false;
+  const outlastsUndo = memory.isRestored && memory.misses.followsLoad && memory.missedUs > memory.changedUs;
+  if (last.length === 0 && outlastsUndo) return false;
   const isSilent = (slo: Slo): boolean => eventsIn(outcomesIn(slo, last)) === 0;
   if (last.length > 0 && slos.some((slo) => memory.misses.slos.includes(slo.id) && isSilent(slo)))
     return false;

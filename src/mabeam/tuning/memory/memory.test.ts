@@ -326,14 +326,12 @@ test.each([
 });
 
 test.each([
-  ["starts at once in a surge that outlasts an undo", 19.2, false],
-  ["waits for the effect of a repair", 19.8, true],
-])("before any node has settled, a wide trial %s", (_what, changedS, waits) => {
-  const misses = { ...SEVERE, followsLoad: true };
-  const watch = watchOf(
-    { ...START, misses, missedUs: 19.5 * S, changedUs: changedS * S },
-    { ms: 300, bad: 36 },
-  );
+  ["starts at once in a surge that outlasts an undo", "rollback", 19.2, false],
+  ["waits for the effect of an undo that came after the miss", "rollback", 19.8, true],
+  ["waits for the effect of the controller's move", "repair", 19.2, true],
+])("before any node has settled, a wide trial %s", (_what, kind, changedS, waits) => {
+  const memory = { ...changed(START, changedS, 16, kind), missedUs: 19.5 * S };
+  const watch = watchOf({ ...memory, misses: { ...SEVERE, followsLoad: true } }, { ms: 300, bad: 36 });
   const readings = watch.readings.map((one) => ({ ...one, ageUs: 0 }));
   expect(mayMissPass({ ...watch, readings })).toBe(waits);
 });

@@ -46,10 +46,11 @@ export function withFailure(memory: Memory, failure: Omit<Failure, "load">): Mem
 export type ChangeKind = "gain" | "trade" | "firm" | "repair" | "rollback";
 
 export function afterChange(before: Memory, values: Values, nowUs: number, kind: ChangeKind): Memory {
-  const memory = { ...before, values, changedUs: nowUs, baseline: null, breached: [] };
+  const memory = { ...before, values, changedUs: nowUs, isRestored: false, baseline: null, breached: [] };
   if (kind === "rollback") {
     const restored = before.earlier.findLastIndex((one) => areSameValues(one.values, values));
-    return { ...memory, earlier: restored < 0 ? before.earlier : before.earlier.slice(0, restored) };
+    const earlier = restored < 0 ? before.earlier : before.earlier.slice(0, restored);
+    return { ...memory, earlier, isRestored: true };
   }
   if (kind === "repair" || before.misses.slos.length > 0) return { ...memory, earlier: [] };
   const left = { values: before.values, loss: before.baseline, load: before.load, leftUs: nowUs };

@@ -91,6 +91,8 @@ export type Memory = Ledger & {
   /** The values in force, and since when. */
   readonly values: Values;
   readonly changedUs: number;
+  /** They came back by an undo or a rollback. */
+  readonly isRestored?: boolean;
   /** Their first level in this epoch. */
   readonly baseline: Sample | null;
   /** The newest estimate of the load. `Study.load` waits for whole windows. */
