@@ -138,7 +138,7 @@ function federationOfDigits(given = {}) {
 }
 
 function servedError({ world }): number {
-  return world.scenario.sample(world.nodes).features.serving.stable.error;
+  return world.scenario.sample(world.nodes, world).features.serving.stable.error;
 }
 
 test("a federation that is poisoned from the start serves wrong answers, unless its rule is robust", () => {
