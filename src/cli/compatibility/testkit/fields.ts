@@ -45,6 +45,8 @@ function compare(released: unknown, candidates: readonly unknown[], path: string
     return items.length === 0 ? [] : released.flatMap((item) => compare(item, items, `${path}.*`));
   }
   if (typeof released !== "object") return [];
+  // A trial has an effect only on those interests that it has happened to measure.
+  if (path.endsWith(".effects")) return compare(Object.values(released), alike.map(Object.values), path);
   return Object.entries(released)
     .filter(([key]) => !(path.endsWith(".parameters") && RETIRED_PARAMETERS.includes(key)))
     .flatMap(([key, value]) =>

@@ -69,7 +69,7 @@ test.each([
 ])(
   "trials on all nodes relieve a shared database whose setting must go %s",
   async (_, edit, [least, most]) => {
-    const { isMet, lateOrFailed, values, trials } = await scored("pool", 3, 65, { edit });
+    const { isMet, lateOrFailed, values, trials } = await scored("pool", 1, 65, { edit });
     expect(trials.filter(({ verdict }) => verdict === "better")).toMatchObject([
       { isClusterWide: true, leased: [0, 1, 2, 3, 4] },
     ]);

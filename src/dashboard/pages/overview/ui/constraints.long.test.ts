@@ -18,7 +18,13 @@ const open = (faults: readonly string[]) =>
   });
 
 test("a value that breaks a constraint is told with its level until it is taken back", async () => {
-  const { run, at } = await open(["at 5 s: configure work.size = 40", "at 12 s: configure work.size = 10"]);
+  const { run, at } = await open([
+    "at 5 s: configure work.size = 40",
+    // The guard would take the value back.
+    "at 5.5 s: freeze size",
+    "at 11.95 s: release size",
+    "at 12 s: configure work.size = 10",
+  ]);
   const { nodes } = run.world;
   const summary = (moment: object): string => briefLines(run, moment).join("\n");
   expect(summary(at(4.9))).toMatch(/constraints kept: mean time of a job (19|20)\S* \(limit: at most 50\)/);
@@ -42,6 +48,13 @@ test("a value that breaks a constraint is told with its level until it is taken 
   const whole = readGoalLevels(nodes);
   expect(whole[1].level).toBeLessThan(50);
   expect(whole[1].breaches).toMatchObject([{ level: expect.closeTo(100, -1.3) }]);
+});
+
+test("the guard takes such a value back by itself", async () => {
+  const { run, at } = await open(["at 5 s: configure work.size = 40"]);
+  expect(briefLines(run, at(10)).join("\n")).toContain(
+    "size = 40 was undone, because a constraint was broken",
+  );
 });
 
 test("a harmful candidate on the nodes of its trial breaks no constraint of the agreed values", async () => {
