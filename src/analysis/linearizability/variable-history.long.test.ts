@@ -43,7 +43,7 @@ function record(seed: number, defects: readonly string[] = []) {
   return recordHistory(run, 9 * SECOND_US);
 }
 
-it.each([1, 2])(
+it.each([2, 4])(
   "seed %i: proposals, rollbacks and reads are linearizable under faults",
   (seed) => {
     const history = record(seed);

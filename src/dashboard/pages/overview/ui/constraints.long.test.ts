@@ -10,21 +10,19 @@ import { createOverviewView } from "../view/overview-view.ts";
 import { healthLineOf } from "./overview-words.ts";
 
 /** A job takes 20 ms at first, 100 ms with a size of 40, and 650 ms with 90. */
-const open = (faults: readonly string[]) =>
+const open = (faults: readonly string[], tuning?: string) =>
   openTuned([workFeature({ constraints: [{ metric: "work.ms", atMost: 50 }] })], {
-    parameters: { nodes: 3 },
+    parameters: { nodes: 3, ...(tuning && { tuning }) },
     faults,
     isSampled: true,
   });
 
 test("a value that breaks a constraint is told with its level until it is taken back", async () => {
-  const { run, at } = await open([
-    "at 5 s: configure work.size = 40",
-    // The guard would take the value back.
-    "at 5.5 s: freeze size",
-    "at 11.95 s: release size",
-    "at 12 s: configure work.size = 10",
-  ]);
+  // The guard would take the value back.
+  const { run, at } = await open(
+    ["at 5 s: configure work.size = 40", "at 12 s: configure work.size = 10"],
+    "off",
+  );
   const { nodes } = run.world;
   const summary = (moment: object): string => briefLines(run, moment).join("\n");
   expect(summary(at(4.9))).toMatch(/constraints kept: mean time of a job (19|20)\S* \(limit: at most 50\)/);
@@ -32,9 +30,9 @@ test("a value that breaks a constraint is told with its level until it is taken 
 
   expect(summary(at(11.9))).toMatch(/constraints BROKEN: mean time of a job \S+ \(above the limit of 50\)/);
   expect(readStatus(run.world)).toMatchObject({ word: "Degraded", causeKind: "constraint" });
-  expect(incidentCards(readIncident(run))[2]).toMatchObject({
+  expect(incidentCards(readIncident(run)).at(-1)).toMatchObject({
     tone: "warning",
-    detail: expect.stringMatching(/The mean time of a job is \S+, above the limit of 50\.$/),
+    title: expect.stringMatching(/^The mean time of a job is \S+, above the limit of 50\.$/),
   });
   const { data } = createOverviewView().render(run, undefined, { variable: "size" });
   expect(healthLineOf(data)).toMatchObject({ tone: "warning", detail: "constraint broken" });
