@@ -57,6 +57,7 @@ test.describe("the database of 0.8.0", () => {
     await expect(panel.getByRole("region", { name: worded("Failing run") })).toContainText("5 of 10 inputs");
   });
 
+  // The stored key of a platform run lists its parameters, so a new one has to be left out of today's key.
   for (const [kind, scenario, seed, difference] of [
     ["features", "platform", 6, /security/i],
     ["branch", "bully-election", 8, /crash node n2\s+omitted\s+applied/],
@@ -66,7 +67,7 @@ test.describe("the database of 0.8.0", () => {
     ["run", "bottleneck", 10, /Seed\s*10\s*9/i],
     ["parameter", "bottleneck", 1, /Service time.*\b3\b/],
   ] as const)
-    test(`has its comparison by ${kind}`, async ({ page }) => {
+    test(`has its comparison by ${kind}`, { tag: kind === "features" ? ["@gate"] : [] }, async ({ page }) => {
       await openSaved(page, "Comparison", scenario, new RegExp(`Seed ${seed}(?!\\d)`));
       const panel = page.getByRole("main", { name: worded("Compare") });
       await expect(panel.getByText(/^Compared up to /)).toBeVisible();

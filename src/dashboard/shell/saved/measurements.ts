@@ -7,7 +7,7 @@
 import { createStore, type StoreApi } from "zustand/vanilla";
 import { isReference } from "#beam/world/attachments.ts";
 import { ENGINE_VERSION } from "#beam/world/engine.ts";
-import type { Parameters } from "#beam/world/scenario.ts";
+import type { ParameterSpec, Parameters } from "#beam/world/scenario.ts";
 import type { RunSpec } from "#worker/compare-protocol.ts";
 import { uiStore } from "../state/hooks.ts";
 import { addNotice } from "../state/ui-store.ts";
@@ -33,14 +33,23 @@ export const chosenMeasurement: StoreApi<{ readonly item: Item | null }> = creat
   item: null,
 }));
 
+/** Keys that earlier releases have stored lack these parameters, so a key names one only if it differs from its default. */
+const LATER_PARAMETERS: readonly string[] = ["approvedRange"];
+
 /**
  * A key for a run, whose parameters must include the defaults. It survives reopening the run from its link, which may reorder
  * fields and drop default values.
  */
-export function identifyRun({ scenario, seed, parameters = {}, defects = [], inputs }: RunSpec): string {
+export function identifyRun(
+  { scenario, seed, parameters = {}, defects = [], inputs }: RunSpec,
+  specs: readonly ParameterSpec[],
+): string {
+  const isImplied = ([name, value]: readonly [string, unknown]): boolean =>
+    LATER_PARAMETERS.includes(name) && specs.some((spec) => spec.name === name && spec.initial === value);
+  const named = Object.entries(parameters).filter((entry) => !isImplied(entry));
   const sorted = (fields: object): unknown => Object.entries(fields).sort();
   const actions = inputs.map(({ atUs, action }) => [atUs, sorted(action)]);
-  return JSON.stringify([scenario, seed, sorted(parameters), defects, actions]);
+  return JSON.stringify([scenario, seed, named.sort(), defects, actions]);
 }
 
 const prefixOf = (kind: MeasurementKind, subject: unknown): string => `${kind}.${hashOfJson(subject)}.`;

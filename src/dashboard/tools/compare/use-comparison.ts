@@ -132,7 +132,10 @@ function identifyOpenRun({ client }: Session): string {
   if (run === undefined) return "";
   const { scenario, seed, parameters } = run;
   const { defects = [] } = client.settings();
-  return identifyRun({ scenario, seed, parameters, defects, inputs: timeline?.inputs ?? client.inputs() });
+  return identifyRun(
+    { scenario, seed, parameters, defects, inputs: timeline?.inputs ?? client.inputs() },
+    run.parameterSpecs,
+  );
 }
 
 function save(session: Session, { a, b, variation }: CompareState): void {

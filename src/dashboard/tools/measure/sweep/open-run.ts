@@ -18,10 +18,11 @@ export function useBaseRun(): { readonly base: BaseRun; readonly baseKey: string
   const scenario = useRun((run) => run.scenario) ?? "";
   const seed = useRun((run) => run.seed) ?? 0;
   const resolved = useRun((run) => run.parameters) ?? {};
+  const specs = useRun((run) => run.parameterSpecs) ?? [];
   const inputs = useAssigns("timeline", (timeline) => timeline.inputs) ?? client.inputs();
   const { parameters = {}, defects = [] } = client.settings();
   const base = { scenario, seed, parameters, defects, inputs };
-  return { base, baseKey: identifyRun({ ...base, parameters: resolved }) };
+  return { base, baseKey: identifyRun({ ...base, parameters: resolved }, specs) };
 }
 
 /** The page on which to show a run: the one that the user came from, or else the run's first page. */
