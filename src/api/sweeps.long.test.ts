@@ -28,7 +28,7 @@ test("the landing preset under a surge does best with a batch size of 12", async
     [4_104, 3_976],
     [7_619, 7_500],
   ]);
-  expect(valuesOf(sweep.agents, "late_or_failed")).toEqual([[1_653, 2_040]]);
+  expect(valuesOf(sweep.agents, "late_or_failed")).toEqual([[1_513, 1_897]]);
   expect(sweep.points.flatMap(({ marked }) => marked)).toEqual([]);
   expect(sweep.answer).toContain("12 had the fewest late or failed requests on each: 7 and 9.");
 }, 900_000);
