@@ -283,7 +283,7 @@ test("code fills its box, a wrapped line hangs, and a solution's changes are mar
     await expect(code.locator("mark", { hasText: rule })).toBeInViewport({ ratio: 0.99 });
   await expect(slide(page)).toContainText("Goal met.");
   await page.keyboard.press("PageDown");
-  await expect(counter(page)).toHaveText(/^16 /);
+  await expect(counter(page)).toHaveText(/^17 /);
 });
 
 test("long notes scroll between the clock and the next step", async ({ page }) => {

@@ -14,7 +14,7 @@ async function compareWithReplay(scenario: string, seed: number, parameters, fau
   const options = optionsFor(scenario, seed, parameters);
   const { inputs } = drawFaults(options, { faultsUs, healthyUs: 0, meanGapUs: faultsUs / 6 });
   const views = pagesOf({ scenario, features: options.scenario.features, parameters });
-  const savedUs = Math.round(0.6 * faultsUs) + seed;
+  const savedUs = Math.round(0.6 * faultsUs) + (seed % 100_000);
   const [first, later] = [savedUs, faultsUs].map((seekUs) => ({
     scenario,
     seed,
