@@ -39,7 +39,8 @@ export async function runCli(...argv: string[]): Promise<CliResult> {
 }
 
 /** These use the standard streams directly, start threads or confined processes, or must not find an earlier command's table in memory. */
-const NEEDS_BINARY = /^(iex|elixir|lab check|lab grade|chapter check|measure .*--search|run --input \S*\.named)\b/;
+const NEEDS_BINARY =
+  /^(iex|elixir|lab check|lab grade|chapter check|measure .*--search|run --input \S*\.named)\b/;
 
 /** Runs a command in `folder`, without a process of its own where that is possible. A campaign needs `--threads 1`. */
 export function runCommand(folder: string, args: readonly string[]): Promise<CliResult> {
