@@ -1,7 +1,7 @@
 // How the page is built, served and tested.
 //
 // Invariants: every address in dist/ is relative, so the folder works from any sub-path of any static server;
-// dist/.vite/manifest.json exists, because e2e/start-up.spec.ts finds the page's chunks in it.
+// dist/.vite/manifest.json exists, because e2e/app/start-up.spec.ts finds the page's chunks in it.
 import react from "@vitejs/plugin-react";
 import { defineConfig } from "vitest/config";
 import manifest from "./package.json" with { type: "json" };

@@ -42,7 +42,7 @@ export default defineConfig({
     screenshot: "only-on-failure",
     // Recording a trace slows every test down; pass `--trace on` to look into one.
     trace: "off",
-    // The offline cache has its own tests (offline.spec.ts).
+    // The offline cache has its own tests (app/offline.spec.ts).
     serviceWorkers: "block",
     launchOptions: {
       executablePath,

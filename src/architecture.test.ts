@@ -310,7 +310,7 @@ describe("the codebase", () => {
     expect(eagerImportsFrom("src/dashboard/shell/app/main.tsx", PLATFORM)).toEqual([]);
   });
 
-  // Before you add a line, measure the first picture with e2e/start-up.spec.ts.
+  // Before you add a line, measure the first picture with e2e/app/start-up.spec.ts.
   it("loads the worker's first download with only these parts of the platform", () => {
     expect(eagerImportsFrom("src/worker/sim.worker.ts", PLATFORM)).toMatchInlineSnapshot(`
       [

@@ -57,7 +57,7 @@ export async function ensureBuilt() {
 }
 
 /**
- * Prints the sizes of the large optional parts. The budgets of a first visit need a browser (e2e/start-up.spec.ts).
+ * Prints the sizes of the large optional parts. The budgets of a first visit need a browser (e2e/app/start-up.spec.ts).
  *
  * @returns {number} the exit code: 1 when a part is over its budget
  */

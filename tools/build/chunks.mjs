@@ -1,7 +1,7 @@
 // How the built page is split into files.
 //
 // Every file costs a request, and many small files compress worse than one, so code that is wanted at the same moment
-// is grouped, above all that of the landing page (e2e/start-up.spec.ts limits its downloads). Other features are left
+// is grouped, above all that of the landing page (e2e/app/start-up.spec.ts limits its downloads). Other features are left
 // to the bundler, which splits them at their dynamic imports.
 //
 // Invariant: the first group that matches takes a module, with all of its imports that no earlier group has taken.

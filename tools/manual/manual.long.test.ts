@@ -102,7 +102,7 @@ test.each(commands)("%s: %s", async (_page, command, block) => {
     writeFileSync(join(folder, file), `${text}\n`);
   const [name = "", ...args] = command.match(/"[^"]*"|\S+/g)?.map((word) => word.replaceAll('"', "")) ?? [];
   const isWholeCatalog = name === "campaign" && (args.length === 0 || args.includes("all"));
-  // Publishing needs the built page, which e2e/publish.spec.ts and the package's test have.
+  // Publishing needs the built page, which e2e/course/publish.spec.ts and the package's test have.
   if (OPTIONS_ONLY.includes(name) || isWholeCatalog || command.startsWith("chapter publish")) {
     const { exitCode, stdout } = await mabeam(name, "--help");
     expect([exitCode, args.filter((arg) => arg.startsWith("--") && !stdout.includes(arg))]).toEqual([0, []]);

@@ -1,7 +1,6 @@
 // Chooses the tests of the full suite that the gate runs too, because their folder has changed.
 import { spawnSync } from "node:child_process";
-import { existsSync } from "node:fs";
-import { join, posix } from "node:path";
+import { posix } from "node:path";
 import { topicFolders, topicOf } from "../generate/topic-folders.mjs";
 import { root } from "../project.mjs";
 
@@ -70,13 +69,10 @@ function folderOf(file) {
 }
 
 /**
- * A topic's spec has the name of the topic, or of one of its scenarios.
+ * The name of a spec in e2e/scenarios/ begins with the id of its topic.
  *
  * @type {(spec: string) => string | undefined}
  */
 function topicOfSpec(spec) {
-  const name = posix.basename(spec, ".spec.ts");
-  return [...topicFolders()].find(
-    ([id, folder]) => id === name || existsSync(join(root, "src", folder, "scenarios", `${name}.trace.txt`)),
-  )?.[0];
+  return [...topicFolders().keys()].find((id) => spec.startsWith(`e2e/scenarios/${id}`));
 }

@@ -7,9 +7,9 @@ import { affectedTests, changedFiles } from "./changed-tests.mjs";
 
 const TESTS = {
   edge: "src/scenarios/edge/budgets.long.test.ts",
-  edgeSpec: "e2e/edge.spec.ts",
-  scenarioSpec: "e2e/tune-digits.spec.ts",
-  pageSpec: "e2e/keys.spec.ts",
+  edgeSpec: "e2e/scenarios/edge.spec.ts",
+  scenarioSpec: "e2e/scenarios/studies-trials.spec.ts",
+  pageSpec: "e2e/accessibility/keyboard.spec.ts",
   course: "src/course/chapters/course.long.test.ts",
   chapterCommand: "src/cli/chapter/chapter.long.test.ts",
   labCommand: "src/cli/labs/wrong-solutions.long.test.ts",

@@ -44,7 +44,7 @@ const perScenarioTests = ["golden", "random-faults", "strange-messages"].map(
 );
 
 /** The file of the test that is tagged `@smoke`. Naming it saves loading all other specs. */
-const smokeSpec = "overview-story.spec.ts";
+const smokeSpec = "overview-faults.spec.ts";
 
 const unitProjects = ["--project=dom", "--project=unit"];
 

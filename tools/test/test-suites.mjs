@@ -68,8 +68,8 @@ function requireKnown(kind, names, known) {
 
 /** @type {(changed: readonly string[]) => { name: string, files: string[] }[]} */
 function stagesOfChanges(changed) {
-  const specs = readdirSync(join(root, "e2e")).flatMap((name) =>
-    name.endsWith(".spec.ts") ? `e2e/${name}` : [],
+  const specs = readdirSync(join(root, "e2e"), { recursive: true, encoding: "utf8" }).flatMap((name) =>
+    name.endsWith(".spec.ts") ? `e2e/${name.replaceAll("\\", "/")}` : [],
   );
   return [
     { name: "changed-browser", files: affectedTests(changed, specs) },

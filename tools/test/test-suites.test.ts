@@ -32,7 +32,7 @@ it("a stage that only the full suite has never retries, also under `npm test`", 
 it("only the gate adds the tests of changed folders", () => {
   const changed = ["src/scenarios/federated/checkers.ts"];
   expect(chooseStages({ suite: "gate", changed }).slice(-2)).toMatchObject([
-    { name: "changed-browser", files: ["e2e/federated.spec.ts"] },
+    { name: "changed-browser", files: ["e2e/scenarios/federated.spec.ts"] },
     { name: "changed-unit", files: ["src/scenarios/federated/federated.long.test.ts"] },
   ]);
   expect(names({ suite: "short", changed })).toEqual(names({ suite: "short" }));

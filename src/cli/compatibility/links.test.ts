@@ -1,4 +1,4 @@
-/** Released links parse to what they showed, with their files. `e2e/compatibility.spec.ts` opens them. */
+/** Released links parse to what they showed, with their files. `e2e/storage/compatibility.spec.ts` opens them. */
 
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";

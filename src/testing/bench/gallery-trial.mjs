@@ -40,14 +40,14 @@ await ensureInstalled();
 if (values.url === undefined) await ensureBuilt();
 mkdirSync(folder, { recursive: true });
 const { chromium } = await import("playwright");
-const { tryEntry } = await import("../../../e2e/gallery-trial.ts");
-const { holdRuns } = await import("../../../e2e/virtual-time.ts");
+const { tryEntry } = await import("../../../e2e/helpers/gallery-trial.ts");
+const { holdRuns } = await import("../../../e2e/helpers/virtual-time.ts");
 const server = values.url === undefined ? await serve(dist, { port: 0 }) : undefined;
 const browser = await chromium.launch({
   executablePath: await findSpecBrowser(),
   args: [...launchArguments(), withoutCostlyFeatures],
 });
-/** @type {Record<string, import("../../../e2e/gallery-trial.ts").Trial | { error: string }>} */
+/** @type {Record<string, import("../../../e2e/helpers/gallery-trial.ts").Trial | { error: string }>} */
 const answers = {};
 try {
   const page = await browser.newPage({

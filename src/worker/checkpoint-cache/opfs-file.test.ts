@@ -1,4 +1,4 @@
-// Several tabs on one origin, with stand-ins for its locks and files. `e2e/checkpoints.spec.ts` uses the real ones.
+// Several tabs on one origin, with stand-ins for its locks and files. `e2e/storage/checkpoints.spec.ts` uses the real ones.
 
 import { afterEach, expect, test, vi } from "vitest";
 import { freeSpaceWith, writeText } from "#dashboard/shell/storage/stored-text.ts";

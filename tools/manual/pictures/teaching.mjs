@@ -18,7 +18,7 @@ const press = (page, name) => page.getByRole("button", { name, exact: true }).cl
  */
 async function holdClass(page, link) {
   // By URL, because the browser tests' helpers are not type-checked.
-  const helpers = new URL("../../../e2e/live-class.ts", import.meta.url);
+  const helpers = new URL("../../../e2e/helpers/live-class.ts", import.meta.url);
   const { joinClass, startClass, startRelay } = await import(helpers.href);
   const browser = page.context().browser();
   if (browser === null) throw new Error("The page has no browser.");

@@ -1,5 +1,5 @@
 // @vitest-environment happy-dom
-// Where the code of a teacher's chapter may run. e2e/own-course.spec.ts has the real sandbox.
+// Where the code of a teacher's chapter may run. e2e/course/own-course.spec.ts has the real sandbox.
 import { act, cleanup, fireEvent, render, screen } from "@testing-library/react";
 import { afterEach, expect, test, vi } from "vitest";
 import { useStore } from "zustand";

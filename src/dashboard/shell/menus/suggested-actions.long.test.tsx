@@ -188,7 +188,7 @@ const SUGGESTIONS: Readonly<Record<string, Suggestion>> = {
 /** Their buttons start Python or further workers, which needs a browser. */
 const IN_BROWSER_ONLY = ["python-policy", "python-objective", "agent-memory"];
 
-/** The day has no primary button: it plays by itself, and the visitor's move is to drag a line. e2e/tuning.spec.ts does that. */
+/** The day has no primary button: it plays by itself, and the visitor's move is to drag a line. e2e/pages/tuning.spec.ts does that. */
 const WITHOUT_BUTTON = ["tuning-day"];
 
 /** The Overview has its sentence in the shell's headline, and Agents in its cards. */

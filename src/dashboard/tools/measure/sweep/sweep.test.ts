@@ -1,4 +1,4 @@
-// The Sweep page's form and plot, as data. e2e/sweep.spec.ts uses the page.
+// The Sweep page's form and plot, as data. e2e/pages/sweep.spec.ts uses the page.
 
 import { expect, test } from "vitest";
 import type { Factor } from "#analysis/experiments/sweep.ts";
