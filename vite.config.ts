@@ -7,7 +7,7 @@ import { defineConfig } from "vitest/config";
 import manifest from "./package.json" with { type: "json" };
 import * as outlines from "./src/catalog/outlines.ts";
 import { DEFAULT_SCENARIO } from "./src/catalog/provided.ts";
-import { firstPageOf } from "./src/dashboard/shell/navigation/index.ts";
+import { firstPageOf } from "./src/dashboard/state/navigation/index.ts";
 import { assembled } from "./tools/build/assembly-plugin.mjs";
 import { chunkFileName, chunkGroups, pageChunks, workerChunks } from "./tools/build/chunks.mjs";
 import {

@@ -95,6 +95,7 @@ const architecture: Architecture = {
     // The phones of a live class load it too, without the rest of the platform.
     drawing: layer("ml/drawing\\.ts$", []),
     tables: { ...layer("ml/tables/", [...beam, "ml"]), npm: ["papaparse"] },
+    simd: layer("ml/simd/", ["ml"], []),
     ml: layer("ml/", beam),
     security: { ...layer("foundation/security/", beam), npm: ["@noble/curves", "@noble/hashes"] },
     foundation: layer("foundation/", beam),
@@ -111,6 +112,7 @@ const architecture: Architecture = {
       ...layer("analysis/promql/", analysis),
       npm: ["@lezer/common", "@prometheus-io/lezer-promql", "re2js", "yaml"],
     },
+    "lab model": layer("analysis/labs/", analysis),
     analysis: layer("analysis/", platform),
     "elixir loader": layer(
       "elixir/(load|load-tree|index)\\.ts$",
@@ -130,11 +132,10 @@ const architecture: Architecture = {
     ),
     "elixir platform": layer("elixir/(platform|exchanges)/", [...analysis, "elixir"]),
     elixir: { ...layer("elixir/", [...beam, "elixir files"]), npm: ["@noble/hashes", "fflate"] },
-    "lab model": layer("worker/labs/model/", analysis),
-    "node host": layer("worker/node/", [...analysis, "worker"], ["node:*"]),
+    "node host": layer("api/node/", [...analysis, "worker"], ["node:*"]),
     worker: layer(
       "worker/",
-      [...models, "catalog", "platform console", "elixir loader", "elixir files"],
+      [...models, "simd", "catalog", "platform console", "elixir loader", "elixir files"],
       workerPackages,
     ),
     "user code": layer(
@@ -149,7 +150,7 @@ const architecture: Architecture = {
     "page ui": layer(`${page}/ui/`, [...pageUi, "page view", "shared ui"], [...screen, "d3-force"]),
     "page manifest": layer(`${page}/manifest\\.ts$`, ["analysis"]),
     // The phones of a live class load it too, without the rest of the page.
-    storage: layer("dashboard/shell/storage/", [], ["zustand"]),
+    storage: layer("dashboard/state/storage/", [], ["zustand"]),
     dashboard: layer("dashboard/", [...models, "catalog", "worker", "elixir files", "storage"], pagePackages),
     // The phones of a live class load it too, so it imports nothing.
     questions: layer("course/questions/model/", []),
@@ -450,7 +451,7 @@ describe("the checker", () => {
       `import type { a } from "#scenarios/market/index.ts";\nexport const assert: a = 1;`,
     ],
     ["folders", "src/analysis/campaign.ts", `import "#scenarios/market/index.ts";`],
-    ["folders", "src/analysis/campaign.ts", `import "#worker/labs/model/lab.ts";`],
+    ["folders", "src/analysis/campaign.ts", `import "#worker/protocol.ts";`],
     ["folders", "src/beam/world/world.ts", `import "#foundation/consensus/index.ts";`],
     ["folders", "src/foundation/security/audit/more.ts", `import "#mabeam/variables/index.ts";`],
     ["folders", "src/worker/views.ts", `import "#scenarios/market/index.ts";`],
@@ -494,7 +495,7 @@ describe("the checker", () => {
     ["layers", "src/catalog/simulator-tools.ts", `import "#testing/commands/raft.ts";`],
     ["layers", "src/scenarios/market/auction.ts", `import "./commands/index.ts";\nexport const a = 1;`],
     ["layers", "src/scenarios/distributed-training/commands/index.ts", `import "#catalog/all.ts";`],
-    ["layers", "src/worker/node/more.ts", `import "#catalog/all.ts";`],
+    ["layers", "src/api/node/more.ts", `import "#catalog/all.ts";`],
     ["re-export", "src/beam/kernel/index.ts", `export { assert } from "../base/index.ts";`],
     ["npm", "src/beam/kernel/clock.ts", `import { a } from "lodash";\nexport const clock = a;`],
     ["npm", "src/beam/kernel/clock.ts", `import { a } from "node:fs";\nexport const clock = a;`],

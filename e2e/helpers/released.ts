@@ -3,7 +3,7 @@
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { expect, type Page } from "playwright/test";
-import type { Item } from "../../src/dashboard/shell/saved/items.ts";
+import type { Item } from "../../src/dashboard/state/saved/items.ts";
 
 export interface CourseLink {
   readonly link: string;

@@ -2,8 +2,8 @@
 
 import { readFileSync, writeFileSync } from "node:fs";
 import { expect } from "playwright/test";
+import { EXAMPLE_REFERENCES } from "../../src/catalog/examples/references.ts";
 import { attachmentOf } from "../../src/worker/attachments/reference.ts";
-import { EXAMPLE_REFERENCES } from "../../src/worker/examples/references.ts";
 import { axeFindingsInBothThemes } from "../helpers/axe.ts";
 import { dropPath } from "../helpers/drop.ts";
 import { openQuiz } from "../helpers/menus.ts";

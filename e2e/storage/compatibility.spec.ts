@@ -6,7 +6,7 @@ import { expect, type Page } from "playwright/test";
 import { migratePageId } from "../../src/analysis/retired-pages.ts";
 import { withProcessNames } from "../../src/cli/compatibility/testkit/fields.ts";
 import { FORMER_LESSONS } from "../../src/course/chapters/model/former-lessons.ts";
-import { type Item, itemOf } from "../../src/dashboard/shell/saved/items.ts";
+import { type Item, itemOf } from "../../src/dashboard/state/saved/items.ts";
 import { chooseFromMenu, openCodeEditor, openQuiz, openTool } from "../helpers/menus.ts";
 import { inPage, openPage, waitForRun } from "../helpers/page.ts";
 import {

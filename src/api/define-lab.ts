@@ -1,8 +1,8 @@
 /** Public API: labs that grade themselves, and their solutions. docs/writing-labs.md is the guide. */
 
+import * as labs from "#analysis/labs/lab.ts";
 import { mistake } from "#beam/base/index.ts";
 import type { RemoteName } from "#beam/kernel/index.ts";
-import * as labs from "#worker/labs/model/lab.ts";
 import { refuseUnknown } from "./arguments.ts";
 import type { AgentOptions } from "./feature-options.ts";
 import { type LabDefinition, labOf } from "./lab-definition.ts";

@@ -7,9 +7,9 @@ import { writePlan } from "#beam/world/faults/plan-text.ts";
 import { migrateParameters } from "#beam/world/migration.ts";
 import { resolveParameters } from "#beam/world/scenario.ts";
 import { allActionsFor } from "#catalog/actions.ts";
-import { readResources } from "#worker/node/resources.ts";
 import { refuseUnknown, wholeNumber } from "./arguments.ts";
 import type { Scenario } from "./define-scenario.ts";
+import { readResources } from "./node/resources.ts";
 import { firstOfSeeds, openScenario, orThrow, seededBugsOf } from "./options.ts";
 import type { RunOptions } from "./run-scenario.ts";
 

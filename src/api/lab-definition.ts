@@ -1,8 +1,6 @@
 /** Checks the argument of `defineLab` and fills in its defaults. Every mistake is named with its place. */
 
-import { nodeName, pluralize } from "#beam/base/index.ts";
-import type { Blocking, Term } from "#beam/kernel/index.ts";
-import { drawEpisodes, planOfFault, startUsOf } from "#worker/labs/model/episodes.ts";
+import { drawEpisodes, planOfFault, startUsOf } from "#analysis/labs/episodes.ts";
 import {
   type FaultPlanner,
   INTERFACE,
@@ -15,8 +13,10 @@ import {
   type LabService,
   RUNS,
   type Stage,
-} from "#worker/labs/model/lab.ts";
-import type { Budget, LabInfo } from "#worker/labs/model/results.ts";
+} from "#analysis/labs/lab.ts";
+import type { Budget, LabInfo } from "#analysis/labs/results.ts";
+import { nodeName, pluralize } from "#beam/base/index.ts";
+import type { Blocking, Term } from "#beam/kernel/index.ts";
 import { refuseUnknown, wholeNumber } from "./arguments.ts";
 
 /** A stage's values replace the lab's. */

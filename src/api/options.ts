@@ -9,8 +9,8 @@ import { type Parameters, resolveParameters, type Scenario } from "#beam/world/s
 import { ALL_ACTIONS } from "#catalog/actions.ts";
 import { loadFeaturesOf, loadScenario } from "#catalog/load-scenario.ts";
 import { loadSimd } from "#worker/load-simd.ts";
-import { parseDuration } from "#worker/node/duration.ts";
-import { readResources } from "#worker/node/resources.ts";
+import { parseDuration } from "./node/duration.ts";
+import { readResources } from "./node/resources.ts";
 import type { RunOptions } from "./run-scenario.ts";
 import { checkSeededBugs, DEFAULT_SEED, DEFAULT_UNTIL_US, inputsOfPlan } from "./run-setup.ts";
 

@@ -57,7 +57,7 @@ test("Why? shows the overload, and not the later second in which the queues drai
 
 /** The example as 0.7.0 had it, with the long options and its clients on the nodes. Its code raises the traffic by itself. */
 const SURGING = readFileSync(
-  "src/worker/examples/former/request-service.ex@ee42e006ac10e6a8b2e6a79885a22a16.txt",
+  "src/catalog/examples/former/request-service.ex@ee42e006ac10e6a8b2e6a79885a22a16.txt",
   "utf8",
 )
   .replace("def workload do", "def workload(start \\\\ System.monotonic_time(:second)) do")

@@ -11,7 +11,7 @@ import { World } from "#beam/world/world.ts";
 import { allActionsFor } from "#catalog/actions.ts";
 import { CRITERION_BUG_LISTS } from "#catalog/generated/criterion-bugs.ts";
 import { SEEDED_BUGS } from "#catalog/seeded-bugs.ts";
-import { readResources } from "#worker/node/resources.ts";
+import { readResources } from "./node/resources.ts";
 
 export const DEFAULT_SEED = 42;
 export const DEFAULT_UNTIL_US = 60_000_000;

@@ -6,11 +6,11 @@ import { Run } from "#analysis/run/run.ts";
 import type { RunCapture } from "#analysis/run/run-capture.ts";
 import { markPlace } from "#analysis/timeline/checkpoint.ts";
 import { Timeline } from "#analysis/timeline/timeline.ts";
+import { openTemporaryFile } from "#api/node/temporary-file.ts";
 import { optionsFor, scenarioNamed } from "#testing/testkit/sim/open-run.ts";
 import { drawFaults } from "#testing/testkit/sim/random-faults.ts";
 import { DiskCache } from "#worker/checkpoint-cache/disk-cache.ts";
 import { encodeGraph } from "#worker/checkpoint-cache/graph-codec.ts";
-import { openTemporaryFile } from "#worker/node/temporary-file.ts";
 import { SCENARIOS } from "./scenarios.ts";
 
 const PHASES = { faultsUs: 1_500_000, healthyUs: 500_000, meanGapUs: 250_000 };

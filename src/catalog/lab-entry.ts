@@ -1,6 +1,6 @@
 /** What the catalog knows of a built-in lab without loading it. */
 
-import type { LabInfo, LabLanguage } from "#worker/labs/model/results.ts";
+import type { LabInfo, LabLanguage } from "#analysis/labs/results.ts";
 
 export interface LabEntry extends Pick<LabInfo, "id" | "title" | "summary"> {
   readonly order: number;

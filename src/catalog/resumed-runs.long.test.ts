@@ -1,7 +1,7 @@
 // A run that is resumed in a new worker equals a replay, in every scenario and with random faults.
 
 import { expect, test } from "vitest";
-import { pagesOf } from "#dashboard/shell/navigation/index.ts";
+import { pagesOf } from "#dashboard/state/navigation/index.ts";
 import { listStored, stubStorage, visit } from "#testing/testkit/reloading-browser.ts";
 import { testSeeds } from "#testing/testkit/seeds.ts";
 import { optionsFor, scenarioNamed } from "#testing/testkit/sim/open-run.ts";

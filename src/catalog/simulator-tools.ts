@@ -1,6 +1,6 @@
 /** The subcommands for working on the simulator, whose code is in `testing/`. Listing them loads none of it. */
 
-import type { Subcommand } from "#worker/node/subcommand.ts";
+import type { Subcommand } from "#api/node/subcommand.ts";
 
 export const SIMULATOR_TOOLS: readonly Subcommand[] = [
   {

@@ -8,13 +8,13 @@ import type { RefusedRule, RulesFile } from "#analysis/promql/rules-file.ts";
 import { DEFAULT_VERSION, PROMETHEUS_VERSIONS, type PrometheusVersion } from "#analysis/promql/version.ts";
 import { outcomesOf } from "#analysis/run/input-outcomes.ts";
 import type { Run } from "#analysis/run/run.ts";
+import { readBytes } from "#api/node/files.ts";
+import { startProgress } from "#api/node/progress.ts";
+import { PLAN_USAGE, type RunPlan } from "#api/node/run-options.ts";
+import { type CommandBody, fail, note, parseOptions } from "#api/node/subcommand.ts";
+import { tableNotesField } from "#api/node/table-text.ts";
 import { decodeText, err, pluralize, type Result, SECOND_US } from "#beam/base/index.ts";
 import { PROMETHEUS_RULES } from "#mabeam/platform/index.ts";
-import { readBytes } from "#worker/node/files.ts";
-import { startProgress } from "#worker/node/progress.ts";
-import { PLAN_USAGE, type RunPlan } from "#worker/node/run-options.ts";
-import { type CommandBody, fail, note, parseOptions } from "#worker/node/subcommand.ts";
-import { tableNotesField } from "#worker/node/table-text.ts";
 import { notesOf, openPlan, planOf, planOptions } from "./run-plan.ts";
 import { reportFailure } from "./run-verdict.ts";
 

@@ -1,6 +1,10 @@
 /** A user's TypeScript or Python file, or Elixir project, on the command line. There is no sandbox here: the file runs with the user's own rights. */
 
 import { getEnvironmentData, setEnvironmentData } from "node:worker_threads";
+import { namesFolder } from "#api/node/files.ts";
+import { attachText, hasResource } from "#api/node/resources.ts";
+import { parseSettings } from "#api/node/run-options.ts";
+import { note, type ParsedOptions } from "#api/node/subcommand.ts";
 import { CodeError } from "#api/user-code/code-error.ts";
 import { err, ok, type Result } from "#beam/base/index.ts";
 import { fileNameOf } from "#beam/world/attachments.ts";
@@ -11,10 +15,6 @@ import { findScenario } from "#catalog/scenarios.ts";
 import { bundleOf } from "#elixir/project/bundle.ts";
 import { isElixirFile, isErlangFile } from "#elixir/project/files.ts";
 import { LAB_PARAMETER, labFileName, labIdIn, labIn } from "#worker/labs/lab-files.ts";
-import { namesFolder } from "#worker/node/files.ts";
-import { attachText, hasResource } from "#worker/node/resources.ts";
-import { parseSettings } from "#worker/node/run-options.ts";
-import { note, type ParsedOptions } from "#worker/node/subcommand.ts";
 import { sessionFileName } from "#worker/session-file.ts";
 import { codeIn, isPython, type UserCode } from "#worker/user-code.ts";
 import { readCheckout } from "./elixir-project.ts";

@@ -1,11 +1,11 @@
 /** What the command line provides to the subcommands of features and scenarios. */
 
 import type { JobOutcome } from "#analysis/experiments/order.ts";
+import type { CommandContext, JobBatch } from "#api/node/feature-command.ts";
+import type { NatsServer } from "#api/node/nats-options.ts";
 import { loadFeatureFormat } from "#catalog/load-format.ts";
 import { findScenario } from "#catalog/scenarios.ts";
 import { createExperimentPool } from "#worker/experiment-pool.ts";
-import type { CommandContext, JobBatch } from "#worker/node/feature-command.ts";
-import type { NatsServer } from "#worker/node/nats-options.ts";
 import { startExperimentThread } from "./experiments/threads.ts";
 import { runOnWorkers } from "./nats/remote.ts";
 import { notesOf, openPlan, planOf, planOptions, runPlan } from "./run-plan.ts";

@@ -10,6 +10,10 @@ import {
   statSync,
 } from "node:fs";
 import { basename, dirname, join, relative, resolve, sep } from "node:path";
+import { claimInput } from "#api/node/file-claims.ts";
+import { isFolder, readText, userPath, whyUnreadable } from "#api/node/files.ts";
+import { markPrivateText } from "#api/node/resources.ts";
+import { messageOf } from "#api/node/subcommand.ts";
 import { err, ok, type Result } from "#beam/base/index.ts";
 import type { ProjectFile } from "#elixir/project/bundle.ts";
 import type { Manifest } from "#elixir/project/checkout.ts";
@@ -25,10 +29,6 @@ import {
 } from "#elixir/project/files.ts";
 import { markIgnored } from "#elixir/project/git-ignore.ts";
 import { type Entry, type Folder, readCheckout as readRest } from "#elixir/project/read-checkout.ts";
-import { claimInput } from "#worker/node/file-claims.ts";
-import { isFolder, readText, userPath, whyUnreadable } from "#worker/node/files.ts";
-import { markPrivateText } from "#worker/node/resources.ts";
-import { messageOf } from "#worker/node/subcommand.ts";
 import { createPrivateFileTest, isWithin } from "./private-paths.ts";
 
 /** A home folder that was named by mistake is refused before it has been searched. */

@@ -1,10 +1,10 @@
 /** `mabeam elixir`: runs a script on one simulated node, and prints what Elixir would. */
 
 import { writeSync } from "node:fs";
+import { readText } from "#api/node/files.ts";
+import { type CommandBody, fail, parseOptions, wholeNumbers } from "#api/node/subcommand.ts";
 import { err, INPUT_LIMITS, ok, type Result } from "#beam/base/index.ts";
 import { warningText } from "#beam/world/console.ts";
-import { readText } from "#worker/node/files.ts";
-import { type CommandBody, fail, parseOptions, wholeNumbers } from "#worker/node/subcommand.ts";
 import { readLandingScript } from "./iex/landing-script.ts";
 
 const USAGE = `usage: mabeam elixir FILE.exs [--seed N]

@@ -9,18 +9,8 @@ import { exportMlflow, mlflowFolderName, whyNoModel } from "#analysis/exports/mo
 import { RunArchive } from "#analysis/exports/run-archive.ts";
 import { outcomesOf } from "#analysis/run/input-outcomes.ts";
 import type { Run } from "#analysis/run/run.ts";
-import { err, type Result } from "#beam/base/index.ts";
-import { ALL_FORMATS } from "#catalog/export-formats.ts";
-import { loadFeatureFormat } from "#catalog/load-format.ts";
-import {
-  claimFilesIn,
-  isFolder,
-  namesFolder,
-  outputFolder,
-  outputPath,
-  userPath,
-} from "#worker/node/files.ts";
-import { PLAN_USAGE } from "#worker/node/run-options.ts";
+import { claimFilesIn, isFolder, namesFolder, outputFolder, outputPath, userPath } from "#api/node/files.ts";
+import { PLAN_USAGE } from "#api/node/run-options.ts";
 import {
   type CommandBody,
   durationOption,
@@ -29,7 +19,10 @@ import {
   note,
   type ParsedOptions,
   parseOptions,
-} from "#worker/node/subcommand.ts";
+} from "#api/node/subcommand.ts";
+import { err, type Result } from "#beam/base/index.ts";
+import { ALL_FORMATS } from "#catalog/export-formats.ts";
+import { loadFeatureFormat } from "#catalog/load-format.ts";
 import { exportOf } from "#worker/run-export.ts";
 import { INCLUDE_PRIVATE, noteExportLeavesOut } from "./private-files.ts";
 import { notesOf, openPlan, planOf, planOptions, runPlan } from "./run-plan.ts";

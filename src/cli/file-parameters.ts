@@ -1,6 +1,16 @@
 /** File parameters on the command line: paths become references, and a journal's embedded files are unpacked. */
 
 import { existsSync } from "node:fs";
+import { readBytes, userPath } from "#api/node/files.ts";
+import {
+  attachText,
+  hasResource,
+  markPrivateText,
+  readResource,
+  readResources,
+} from "#api/node/resources.ts";
+import type { ParsedOptions } from "#api/node/subcommand.ts";
+import { attachTableText, isNewTable, parseReadingChoice } from "#api/node/table-text.ts";
 import { ATTACHMENT_BYTES_MAX, decodeBytes, decodeFile, err, ok, type Result } from "#beam/base/index.ts";
 import { type Attachments, fileNameOf, givenNameOf, isReference } from "#beam/world/attachments.ts";
 import type { Parameters, Scenario } from "#beam/world/scenario.ts";
@@ -9,16 +19,6 @@ import { headerSettingOf } from "#ml/tables/index.ts";
 import { recordedTextOf } from "#worker/attachments/recorded-text.ts";
 import { type TableRequest, tableTextOf } from "#worker/attachments/table-file.ts";
 import { nameWithChoice, readChoiceInName } from "#worker/attachments/table-name.ts";
-import { readBytes, userPath } from "#worker/node/files.ts";
-import {
-  attachText,
-  hasResource,
-  markPrivateText,
-  readResource,
-  readResources,
-} from "#worker/node/resources.ts";
-import type { ParsedOptions } from "#worker/node/subcommand.ts";
-import { attachTableText, isNewTable, parseReadingChoice } from "#worker/node/table-text.ts";
 import type { UserCode } from "#worker/user-code.ts";
 import { isPrivateFile } from "./private-paths.ts";
 import { attachTree } from "./tree-option.ts";

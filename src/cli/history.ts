@@ -8,11 +8,8 @@ import { writeHistory } from "#analysis/linearizability/operation-lines.ts";
 import { recordHistory } from "#analysis/linearizability/recorded-run.ts";
 import { verdictLine } from "#analysis/linearizability/verdict.ts";
 import { outcomesOf } from "#analysis/run/input-outcomes.ts";
-import { err, ok, type Result } from "#beam/base/index.ts";
-import type { Scenario } from "#beam/world/scenario.ts";
-import { SCENARIOS } from "#catalog/scenarios.ts";
-import { startProgress } from "#worker/node/progress.ts";
-import { PLAN_USAGE } from "#worker/node/run-options.ts";
+import { startProgress } from "#api/node/progress.ts";
+import { PLAN_USAGE } from "#api/node/run-options.ts";
 import {
   type CommandBody,
   durationOption,
@@ -20,8 +17,11 @@ import {
   note,
   noteUnused,
   parseOptions,
-} from "#worker/node/subcommand.ts";
-import { tableNotesField } from "#worker/node/table-text.ts";
+} from "#api/node/subcommand.ts";
+import { tableNotesField } from "#api/node/table-text.ts";
+import { err, ok, type Result } from "#beam/base/index.ts";
+import type { Scenario } from "#beam/world/scenario.ts";
+import { SCENARIOS } from "#catalog/scenarios.ts";
 import { askInPage } from "./browser/workers-in-page.ts";
 import type { Judged, JudgeOrder } from "./history.worker.ts";
 import { notesOf, openPlan, planOf, planOptions } from "./run-plan.ts";

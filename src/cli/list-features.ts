@@ -1,10 +1,10 @@
 /** `list --features` and `list --with`: what can be added to the platform, and the parameters of a combination. */
 
+import { fail, noteUnused, type ParsedOptions } from "#api/node/subcommand.ts";
 import type { ParameterSpec } from "#beam/world/scenario.ts";
 import { findScenario } from "#catalog/scenarios.ts";
 import { FEATURE_SUMMARIES } from "#catalog/summaries.ts";
 import { type FeatureSummary, WITH_PARAMETER, whyInConflict } from "#mabeam/platform/index.ts";
-import { fail, noteUnused, type ParsedOptions } from "#worker/node/subcommand.ts";
 import { configure } from "./settings.ts";
 
 export const FEATURES = FEATURE_SUMMARIES.toSorted((a, b) => (a.id < b.id ? -1 : 1)).map((feature) => {

@@ -1,9 +1,9 @@
 /** `list`: the scenario gallery as text, JSON or Markdown. */
 
 import type { ScenarioEntry } from "#analysis/catalog.ts";
+import { type CommandBody, fail, parseOptions } from "#api/node/subcommand.ts";
 import { findScenarios, GALLERY, RECOMMENDED, scenariosOf, sectionOf } from "#catalog/gallery.ts";
 import { releasedTopicOf } from "#catalog/released-topics.ts";
-import { type CommandBody, fail, parseOptions } from "#worker/node/subcommand.ts";
 import { featuresText, listFeatures, listParameters } from "./list-features.ts";
 
 const USAGE = `usage: mabeam list [TEXT] [options]

@@ -5,8 +5,8 @@
  * Invariant: the static imports of this file hold no subcommand and no simulator, because every start pays for them.
  */
 
+import type { CommandBody } from "#api/node/subcommand.ts";
 import { ENGINE_VERSION } from "#beam/world/engine.ts";
-import type { CommandBody } from "#worker/node/subcommand.ts";
 import { NeedsCheckout } from "./checkout.ts";
 import { VERSION } from "./nats/job.ts";
 import { ALL_GROUPS, FOR_USERS, SUBCOMMANDS } from "./subcommands.ts";
@@ -58,8 +58,8 @@ export async function main(argv: readonly string[]): Promise<number> {
 }
 
 async function run(name: string, subcommand: CommandBody, args: readonly string[]): Promise<number> {
-  const { fail, messageOf } = await import("#worker/node/subcommand.ts");
-  const { FileClash, withFileClaims } = await import("#worker/node/file-claims.ts");
+  const { fail, messageOf } = await import("#api/node/subcommand.ts");
+  const { FileClash, withFileClaims } = await import("#api/node/file-claims.ts");
   if (!subcommand.skipsSimd) await (await import("#worker/load-simd.ts")).loadSimd();
   try {
     return await withFileClaims(() => subcommand.run(args));

@@ -1,11 +1,11 @@
 /** `optimise --objective FILE.ts`: the samplers on a user's objective, whose optimum may be unknown. */
 
 import type { ObjectiveScenario } from "#api/define-objective.ts";
+import { note } from "#api/node/subcommand.ts";
 import { err, ok, pluralize, type Result } from "#beam/base/index.ts";
 import { quantiles } from "#beam/numeric/index.ts";
 import type { Scenario } from "#beam/world/scenario.ts";
 import type { Objective, Point } from "#ml/samplers/index.ts";
-import { note } from "#worker/node/subcommand.ts";
 import { isPython } from "#worker/user-code.ts";
 import { scenarioOfFile } from "./code-file.ts";
 import type { SamplerResult, SearchResult } from "./optimise-search.ts";

@@ -1,5 +1,8 @@
 /** The searches of `optimise`, one for each sampler and seed: in this thread, or on workers. */
 
+import type { NatsServer } from "#api/node/nats-options.ts";
+import { startProgress } from "#api/node/progress.ts";
+import { messageOf } from "#api/node/subcommand.ts";
 import { FatalCodeError } from "#api/user-code/code-error.ts";
 import { ensure } from "#beam/base/index.ts";
 import {
@@ -11,9 +14,6 @@ import {
   type Sampler,
   search,
 } from "#ml/samplers/index.ts";
-import type { NatsServer } from "#worker/node/nats-options.ts";
-import { startProgress } from "#worker/node/progress.ts";
-import { messageOf } from "#worker/node/subcommand.ts";
 import { runOnWorkers } from "./nats/remote.ts";
 
 export interface SearchJob {

@@ -2,11 +2,11 @@
 
 import { writeFileSync } from "node:fs";
 import { trialsCsv } from "#analysis/exports/trials.ts";
+import { outputPath } from "#api/node/files.ts";
+import { NATS_OPTIONS, natsServerOf, natsUsage } from "#api/node/nats-options.ts";
+import { type CommandBody, fail, noteUnused, parseOptions, wholeNumbers } from "#api/node/subcommand.ts";
 import { err, ok, pluralize, type Result } from "#beam/base/index.ts";
 import { type Found, OBJECTIVES, type Objective, pointAt, SAMPLERS } from "#ml/samplers/index.ts";
-import { outputPath } from "#worker/node/files.ts";
-import { NATS_OPTIONS, natsServerOf, natsUsage } from "#worker/node/nats-options.ts";
-import { type CommandBody, fail, noteUnused, parseOptions, wholeNumbers } from "#worker/node/subcommand.ts";
 import { isCodeFile } from "./code-file.ts";
 import { type OwnObjective, ownObjective, reportOwn } from "./optimise-file.ts";
 import { holdToGates } from "./optimise-gates.ts";

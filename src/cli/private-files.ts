@@ -1,6 +1,8 @@
 /** Tables, hidden files and git-ignored files on the command line: what a journal leaves out, and how its replay gets them back. */
 
 import { hasReadIgnoredFiles } from "#analysis/exports/private-values.ts";
+import { attachText } from "#api/node/resources.ts";
+import { note } from "#api/node/subcommand.ts";
 import { err, ok, type Result } from "#beam/base/index.ts";
 import { fileNameOf, givenNameOf, referencesIn } from "#beam/world/attachments.ts";
 import { type Journal, journalOf } from "#beam/world/journal.ts";
@@ -12,8 +14,6 @@ import {
   describeLeftOutFiles,
   matchesReference,
 } from "#worker/attachments/left-out-files.ts";
-import { attachText } from "#worker/node/resources.ts";
-import { note } from "#worker/node/subcommand.ts";
 import { readCheckout } from "./elixir-project.ts";
 
 export const INCLUDE_PRIVATE = "include-private";

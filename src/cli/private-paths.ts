@@ -4,9 +4,9 @@ import { spawnSync } from "node:child_process";
 import { existsSync, readFileSync, realpathSync, statSync } from "node:fs";
 import { homedir } from "node:os";
 import { basename, dirname, isAbsolute, join, relative, resolve, sep } from "node:path";
+import { userPath } from "#api/node/files.ts";
 import { decodeBytes, isHiddenPath } from "#beam/base/index.ts";
 import { createIgnoreTest, GITIGNORE } from "#elixir/project/git-ignore.ts";
-import { userPath } from "#worker/node/files.ts";
 
 export function isWithin(path: string, outer: string): boolean {
   const steps = relative(outer, path);

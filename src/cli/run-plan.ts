@@ -3,6 +3,12 @@
 import { existsSync } from "node:fs";
 import type { InputOutcome, Outcome } from "#analysis/run/input-outcomes.ts";
 import { Run, type RunOptions } from "#analysis/run/run.ts";
+import { readText, userPath } from "#api/node/files.ts";
+import { startProgress } from "#api/node/progress.ts";
+import { readResources } from "#api/node/resources.ts";
+import type { Configured, RunPlan } from "#api/node/run-options.ts";
+import { durationOption, note, type OptionSpec, type ParsedOptions } from "#api/node/subcommand.ts";
+import { LINE_OPTIONS } from "#api/node/table-text.ts";
 import {
   checkSeededBugs,
   DEFAULT_SEED,
@@ -34,12 +40,6 @@ import { isElixirFile } from "#elixir/project/files.ts";
 import { featureIdsIn, WITH_PARAMETER } from "#mabeam/platform/index.ts";
 import { labIn } from "#worker/labs/lab-files.ts";
 import { prepareInputs } from "#worker/load-console.ts";
-import { readText, userPath } from "#worker/node/files.ts";
-import { startProgress } from "#worker/node/progress.ts";
-import { readResources } from "#worker/node/resources.ts";
-import type { Configured, RunPlan } from "#worker/node/run-options.ts";
-import { durationOption, note, type OptionSpec, type ParsedOptions } from "#worker/node/subcommand.ts";
-import { LINE_OPTIONS } from "#worker/node/table-text.ts";
 import { codeIn } from "#worker/user-code.ts";
 import {
   type ConsoleKind,

@@ -1,8 +1,8 @@
 /** The verdict of a run whose command prints something else, such as an export. Standard output stays that command's. */
 
 import type { Run } from "#analysis/run/run.ts";
+import type { RunPlan } from "#api/node/run-options.ts";
 import { SECOND_US } from "#beam/base/index.ts";
-import type { RunPlan } from "#worker/node/run-options.ts";
 import { runName } from "./settings.ts";
 import { printable } from "./summary-text.ts";
 

@@ -6,6 +6,16 @@ import type { Run } from "#analysis/run/run.ts";
 import { isTrainingObjectiveBesideService } from "#analysis/trials/in-play.ts";
 import { readObservedSummary } from "#analysis/trials/observed-trials.ts";
 import { isTuningUnhelpful } from "#analysis/variants/tuning-verdict.ts";
+import { PLAN_USAGE, type RunPlan } from "#api/node/run-options.ts";
+import {
+  type CommandBody,
+  fail,
+  note,
+  type ParsedOptions,
+  parseOptions,
+  shellWord,
+} from "#api/node/subcommand.ts";
+import { tableNotesField } from "#api/node/table-text.ts";
 import { reportOf } from "#api/run-report.ts";
 import type { RunReport } from "#api/run-scenario.ts";
 import { listed, ok, pluralize, type Result } from "#beam/base/index.ts";
@@ -21,16 +31,6 @@ import {
   readClientFigures,
 } from "#mabeam/platform/index.ts";
 import { labIn } from "#worker/labs/lab-files.ts";
-import { PLAN_USAGE, type RunPlan } from "#worker/node/run-options.ts";
-import {
-  type CommandBody,
-  fail,
-  note,
-  type ParsedOptions,
-  parseOptions,
-  shellWord,
-} from "#worker/node/subcommand.ts";
-import { tableNotesField } from "#worker/node/table-text.ts";
 import { codeIn, ELIXIR_APPLICATION } from "#worker/user-code.ts";
 import {
   compareUntuned,

@@ -1,8 +1,8 @@
 /** `serve`: the dashboard on a local web server. */
 
 import { resolve } from "node:path";
+import { type CommandBody, fail, messageOf, parseOptions, wholeNumbers } from "#api/node/subcommand.ts";
 import type { ServerExtension } from "#course/class/relay/class-site.ts";
-import { type CommandBody, fail, messageOf, parseOptions, wholeNumbers } from "#worker/node/subcommand.ts";
 import { loadTool } from "./browser/load-tool.ts";
 import { isCheckout } from "./checkout.ts";
 

@@ -2,6 +2,9 @@
 
 import { readFactors } from "#analysis/experiments/factors.ts";
 import { findFactor } from "#analysis/experiments/sweep.ts";
+import { readResources } from "#api/node/resources.ts";
+import { type Configured, parseSettings } from "#api/node/run-options.ts";
+import { note, type ParsedOptions } from "#api/node/subcommand.ts";
 import { err, ok, type Result } from "#beam/base/index.ts";
 import { contentHashOf, givenNameOf, isReference } from "#beam/world/attachments.ts";
 import { isOfOtherEngine, type Journal } from "#beam/world/journal.ts";
@@ -12,9 +15,6 @@ import { PLATFORM_FEATURES } from "#catalog/generated/features.ts";
 import { withFeaturesOf } from "#catalog/scenarios.ts";
 import { featureIdsIn, WITH_PARAMETER } from "#mabeam/platform/index.ts";
 import { LAB_PARAMETER, labIn } from "#worker/labs/lab-files.ts";
-import { readResources } from "#worker/node/resources.ts";
-import { type Configured, parseSettings } from "#worker/node/run-options.ts";
-import { note, type ParsedOptions } from "#worker/node/subcommand.ts";
 import { CODE_PARAMETER } from "#worker/user-code.ts";
 import { attachEmbedded, attachSettings, FILE_OPTIONS, fileProblem } from "./file-parameters.ts";
 import { withPreset } from "./preset.ts";

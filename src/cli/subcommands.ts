@@ -1,9 +1,9 @@
 /** The subcommands, in the order of the overview. Listing them loads none of their code. */
 
+import type { FeatureCommand } from "#api/node/feature-command.ts";
+import type { Subcommand } from "#api/node/subcommand.ts";
 import { COMMAND_LISTS } from "#catalog/generated/commands.ts";
 import { SIMULATOR_TOOLS } from "#catalog/simulator-tools.ts";
-import type { FeatureCommand } from "#worker/node/feature-command.ts";
-import type { Subcommand } from "#worker/node/subcommand.ts";
 
 const FIRST: readonly Subcommand[] = [
   {

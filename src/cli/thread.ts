@@ -2,7 +2,7 @@
 
 import { parentPort, type Transferable, Worker, type WorkerOptions } from "node:worker_threads";
 import { type Endpoint, expose } from "comlink";
-import { messageOf } from "#worker/node/subcommand.ts";
+import { messageOf } from "#api/node/subcommand.ts";
 import { connect, type RemoteWorker, type Thread } from "#worker/remote-worker.ts";
 
 /** For `x.node-worker.ts`, `entry` is "x.node-worker.js", which tools/build/node-bundle.mjs writes beside the program. */

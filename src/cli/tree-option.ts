@@ -2,12 +2,12 @@
 
 import { existsSync } from "node:fs";
 import { basename } from "node:path";
+import { isFolder, readText, userPath } from "#api/node/files.ts";
+import { attachText, markPrivateText } from "#api/node/resources.ts";
+import { note, type ParsedOptions } from "#api/node/subcommand.ts";
 import { err, ok, type Result } from "#beam/base/index.ts";
 import { isElixirFile } from "#elixir/project/files.ts";
 import { DUMP_ADVICE, TREE_LIMITS, treeSourceOf } from "#worker/elixir/tree-source.ts";
-import { isFolder, readText, userPath } from "#worker/node/files.ts";
-import { attachText, markPrivateText } from "#worker/node/resources.ts";
-import { note, type ParsedOptions } from "#worker/node/subcommand.ts";
 import { type Project, readProject } from "./elixir-project.ts";
 import { isPrivateFile } from "./private-paths.ts";
 

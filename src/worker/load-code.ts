@@ -4,7 +4,7 @@
  *     const module = await loadCode(() => import(path));
  *
  * It retries a failed download, and then rejects with a `LoadError` whose message is fit to show. Components and event
- * handlers use `lazyComponent` and `withCode` (dashboard/shell/loading/), which also show the failure.
+ * handlers use `lazyComponent` and `withCode` (dashboard/parts/loading/), which also show the failure.
  */
 
 import { err, ok, type Result } from "#beam/base/index.ts";

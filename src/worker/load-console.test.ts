@@ -5,6 +5,7 @@ import { readTranscript } from "#analysis/console/transcript.ts";
 import type { Run } from "#analysis/run/run.ts";
 import { markPlace } from "#analysis/timeline/checkpoint.ts";
 import { Timeline } from "#analysis/timeline/timeline.ts";
+import { openTemporaryFile } from "#api/node/temporary-file.ts";
 import { runScenario } from "#api/run-scenario.ts";
 import { isConsoleProcess } from "#beam/kernel/index.ts";
 import { consoleRuntime, ENTRY_LENGTH_MAX } from "#beam/world/console.ts";
@@ -13,7 +14,6 @@ import { openHost } from "#testing/testkit/host-fixture.ts";
 import { openRun } from "#testing/testkit/sim/open-run.ts";
 import { DiskCache } from "./checkpoint-cache/disk-cache.ts";
 import { loadConsole } from "./load-console.ts";
-import { openTemporaryFile } from "./node/temporary-file.ts";
 import { RunHost } from "./run-host.ts";
 
 const ALL = Number.POSITIVE_INFINITY;

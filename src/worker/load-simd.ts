@@ -18,6 +18,6 @@ export function onceItWorks(act: () => Promise<void>): () => Promise<void> {
 }
 
 export const loadSimd = onceItWorks(async () => {
-  const { computeInSimd } = await loadCode(() => import("./simd/compute-in-simd.ts"));
+  const { computeInSimd } = await loadCode(() => import("#ml/simd/index.ts"));
   await computeInSimd();
 });

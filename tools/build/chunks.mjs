@@ -49,7 +49,7 @@ export const workerChunks = [
     test: anyOf(
       /^src\/foundation\/(?!(election|security)\/)/,
       /^src\/(ml\/learning|mabeam\/(agents\/core|checkers|comms|coordination|pbft|protocols|variables))\//,
-      /^src\/(analysis\/exports\/(scrape|prometheus-names)|worker\/simd\/compute-in-simd)\./,
+      /^src\/(analysis\/exports\/(scrape|prometheus-names)|ml\/simd\/index)\./,
     ),
   },
   // The running platform, on which every feature builds.
@@ -110,7 +110,7 @@ export const pageChunks = [
   { name: "vendor-aria", test: /^node_modules\/react-aria-components\// },
   { name: "vendor-charts", test: /^node_modules\/recharts\// },
   // Added as soon as the shell is drawn.
-  { name: "strip", test: /^src\/dashboard\/shell\/(strip-|trouble-)/ },
+  { name: "strip", test: /^src\/dashboard\/(shell\/strip-|parts\/(strip\/|trouble-))/ },
   { name: "why", test: /^src\/dashboard\/(parts\/widgets\/why-|shell\/(inspector-|why-))/ },
   { name: "frame", test: /^src\/dashboard\/shell\/frame-/ },
 ];

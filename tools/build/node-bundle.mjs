@@ -36,7 +36,7 @@ const groups = [
   // What `mabeam elixir` shares with the groups below, which it must not load.
   {
     name: "common",
-    test: /^src\/(worker\/(load-code|node\/(subcommand|files|file-claims))|elixir\/project\/(files|checkout))\.ts|^node_modules\/@noble\/hashes\//,
+    test: /^src\/(worker\/load-code|api\/node\/(subcommand|files|file-claims)|elixir\/project\/(files|checkout))\.ts|^node_modules\/@noble\/hashes\//,
   },
   { name: "services", test: /^src\/(ml|foundation|mabeam)\// },
   { name: "scenarios", test: /^src\/catalog\/scenarios\.ts/ },

@@ -9,7 +9,7 @@ import {
   parseCoursePlace,
   staticAddressOf,
   writeCoursePlace,
-} from "../../src/dashboard/shell/state/course-place.ts";
+} from "../../src/dashboard/state/course-place.ts";
 import { metadataTags } from "../build/page-metadata.mjs";
 import { relayOfBuild, withPolicy } from "../build/page-plugins.mjs";
 import { styleSheetsInOrder, usedRules } from "../first-screen/plugin.mjs";

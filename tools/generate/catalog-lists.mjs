@@ -125,7 +125,7 @@ export const catalogLists = [
     file: "commands/index.ts",
     exported: "COMMANDS",
     type: "readonly T[]",
-    item: ["FeatureCommand", "worker/node/feature-command.ts"],
+    item: ["FeatureCommand", "api/node/feature-command.ts"],
   },
   {
     output: "export-formats.ts",

@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { SUMMARIES } from "../../src/catalog/summaries.ts";
 import { SEARCHABLE_EXAMPLES } from "../../src/dashboard/shell/menus/example-projects.ts";
-import { TEMPLATES } from "../../src/dashboard/shell/menus/templates.ts";
+import { TEMPLATES } from "../../src/dashboard/tools/opening/templates.ts";
 
 const folder = new URL("../../public/thumbnails/", import.meta.url);
 

@@ -5,7 +5,7 @@ import { LABS } from "../../src/catalog/labs.ts";
 import { SUMMARIES } from "../../src/catalog/summaries.ts";
 import { sectionTextsOf } from "../../src/course/chapters/model/search-text.ts";
 import type { SearchDocument } from "../../src/dashboard/shell/search/text-index.ts";
-import { writeSetting } from "../../src/dashboard/shell/state/settings-codec.ts";
+import { writeSetting } from "../../src/dashboard/state/settings-codec.ts";
 
 /** By scenario, the link that opens it with its preset. */
 export const RUN_LINKS: ReadonlyMap<string, string> = new Map(

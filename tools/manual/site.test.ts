@@ -4,7 +4,7 @@ import { dirname, join } from "node:path";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { SUMMARIES } from "../../src/catalog/summaries.ts";
 import { readIndex, search, writeIndex } from "../../src/dashboard/shell/search/text-index.ts";
-import { resolveLink } from "../../src/dashboard/shell/state/session-address.ts";
+import { resolveLink } from "../../src/dashboard/state/session-address.ts";
 import { root } from "../project.mjs";
 import { CATALOG_DOCUMENTS, RUN_LINKS } from "./catalog-documents.ts";
 import { buildManual, docsPages } from "./site.mjs";

@@ -144,7 +144,7 @@ export const MUTATIONS = [
   {
     id: "grader-seed",
     what: "the grader repeats one seed",
-    file: "src/worker/labs/model/check.ts",
+    file: "src/analysis/labs/check.ts",
     replace: ["options.seed + seedsPassed", "options.seed"],
     tests: ["src/api/user-code/labs/check.test.ts"],
   },
@@ -158,9 +158,9 @@ export const MUTATIONS = [
   {
     id: "deleted-files",
     what: "deleting a saved item deletes all files",
-    file: "src/dashboard/shell/saved/database.ts",
+    file: "src/dashboard/state/saved/database.ts",
     replace: ["if (!kept.has(String(hash))) await", "await"],
-    tests: ["src/dashboard/shell/saved/database.test.ts"],
+    tests: ["src/dashboard/state/saved/database.test.ts"],
   },
   {
     id: "beyond-constraint",

@@ -23,7 +23,7 @@ it.each([
   ["src/scenarios/edge/ui/page.tsx", [TESTS.edge, TESTS.edgeSpec]],
   ["src/scenarios/studies/manifest.ts", [TESTS.scenarioSpec]],
   ["src/course/chapters/content/06-raft.md", [TESTS.course, TESTS.chapterCommand]],
-  ["src/worker/labs/model/lab.ts", [TESTS.labCommand, TESTS.labLoader]],
+  ["src/analysis/labs/lab.ts", [TESTS.labCommand, TESTS.labLoader]],
   ["src/mabeam/agents/agent.ts", [TESTS.tuning]],
   ["docs/plans.md", [TESTS.manual]],
   [TESTS.pageSpec, [TESTS.pageSpec]],

@@ -1,5 +1,7 @@
 /** The part of lab-report.mjs that is bundled: how often each solution fails each stage, why, and what a run costs. */
 
+import { runSeed } from "../../src/analysis/labs/check.ts";
+import { type LabSession, stageOf } from "../../src/analysis/labs/lab.ts";
 import { loadLab, loadSolution } from "../../src/api/user-code/labs/load-lab.ts";
 import {
   labFileOf,
@@ -8,8 +10,6 @@ import {
   startersOf,
 } from "../../src/api/user-code/labs/testkit/solutions.ts";
 import { LABS } from "../../src/catalog/labs.ts";
-import { runSeed } from "../../src/worker/labs/model/check.ts";
-import { type LabSession, stageOf } from "../../src/worker/labs/model/lab.ts";
 
 function reportOfStage(session: LabSession, stage: string, seeds: number): string {
   const start = process.cpuUsage().user;

@@ -11,7 +11,7 @@ import { listedTests, longTests, testFiles } from "./test-files.mjs";
 
 /** Simulated code: plain TypeScript, without styles, pictures or JSX. */
 const simulated = belowRoot(
-  /src\/(?!.*\/(ui|view|page|commands|testkit)\/|elixir\/(index|load|load-tree|platform\/.*)\.)(beam|ml|foundation|mabeam|analysis|elixir|scenarios|(worker\/labs|course\/questions)\/model|testing)\/.*(?<!\.test)\.ts$/,
+  /src\/(?!.*\/(ui|view|page|commands|testkit)\/|ml\/simd\/|elixir\/(index|load|load-tree|platform\/.*)\.)(beam|ml|foundation|mabeam|analysis|elixir|scenarios|course\/questions\/model|testing)\/.*(?<!\.test)\.ts$/,
 );
 
 const ASKS_FOR_DOM = /^\/\/ @vitest-environment /m;

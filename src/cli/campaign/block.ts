@@ -5,12 +5,12 @@
 import { runSeed, type SeedOptions, type SeedOutcome } from "#analysis/campaign/seed-run.ts";
 import { withSharedCode } from "#analysis/campaign/shared-code.ts";
 import { type Shrunk, shrink } from "#analysis/campaign/shrink.ts";
+import { readResources } from "#api/node/resources.ts";
+import type { Configured } from "#api/node/run-options.ts";
 import { ok, type Result } from "#beam/base/index.ts";
 import type { Parameters, Scenario } from "#beam/world/scenario.ts";
 import { findScenario, withFeaturesOf } from "#catalog/scenarios.ts";
 import { bugParameters, type CampaignSetup, campaignSetup } from "#catalog/seeded-bug-setup.ts";
-import { readResources } from "#worker/node/resources.ts";
-import type { Configured } from "#worker/node/run-options.ts";
 import { withPreset } from "../preset.ts";
 import { checkParameters } from "../settings.ts";
 import { type Drawn, drawFeatures, drawnParameters } from "./draw.ts";

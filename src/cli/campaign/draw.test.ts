@@ -1,8 +1,8 @@
 import { expect, it } from "vitest";
+import { parseOptions } from "#api/node/subcommand.ts";
 import { FEATURE_SUMMARIES } from "#catalog/summaries.ts";
 import { PROTOCOLS } from "#mabeam/protocols/index.ts";
 import { runCli } from "#testing/testkit/released.ts";
-import { parseOptions } from "#worker/node/subcommand.ts";
 import { carryOut, setupOf } from "./block.ts";
 import { failureText, journalText } from "./campaign.ts";
 import { coverageOf, drawFeatures } from "./draw.ts";

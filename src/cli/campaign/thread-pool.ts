@@ -6,7 +6,7 @@
  */
 
 import { setImmediate } from "node:timers/promises";
-import { JobQueue } from "#worker/node/job-queue.ts";
+import { JobQueue } from "#api/node/job-queue.ts";
 import { createPool } from "#worker/worker-pool.ts";
 import { runOnWorkers } from "../nats/remote.ts";
 import { startRemote } from "../thread.ts";

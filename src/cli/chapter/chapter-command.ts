@@ -4,6 +4,8 @@ import { existsSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import { dirname, join, relative } from "node:path";
 import { CHAPTER_BYTES_MAX, CHAPTER_ENDING, type ChapterFile } from "#analysis/chapter-file.ts";
+import { userPath } from "#api/node/files.ts";
+import { type CommandBody, fail, parseOptions } from "#api/node/subcommand.ts";
 import { decodeText, ok, pluralize, type Result } from "#beam/base/index.ts";
 import { CHAPTERS } from "#catalog/chapters.ts";
 import { withCodeFiles } from "#course/chapters/host/code-files.ts";
@@ -13,8 +15,6 @@ import { hostedPath, isRelative, whyNotFound } from "#course/chapters/model/host
 import { chapterIdOf, readCourseList } from "#course/chapters/model/own-course.ts";
 import { publicText } from "#course/chapters/model/public-text.ts";
 import { hasComments, readDraft } from "#course/chapters/model/read-chapter.ts";
-import { userPath } from "#worker/node/files.ts";
-import { type CommandBody, fail, parseOptions } from "#worker/node/subcommand.ts";
 import { startRemote } from "../thread.ts";
 import { print, readInFolder, readLimited } from "./course-folder.ts";
 

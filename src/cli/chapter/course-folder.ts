@@ -2,8 +2,8 @@
 
 import { existsSync, realpathSync } from "node:fs";
 import { join } from "node:path";
+import { isFolder, readBytes, userPath } from "#api/node/files.ts";
 import { err, type Result } from "#beam/base/index.ts";
-import { isFolder, readBytes, userPath } from "#worker/node/files.ts";
 import { isWithin } from "../private-paths.ts";
 
 /** A chapter may be someone else's, and control characters would act on the terminal. */

@@ -3,13 +3,13 @@
 import { readFile } from "node:fs/promises";
 import { dirname, join, relative, sep } from "node:path";
 import { CHAPTER_BYTES_MAX, CHAPTER_ENDING, type ChapterFile, LIST_FILE } from "#analysis/chapter-file.ts";
+import { claimFilesIn, outputFolder, userPath } from "#api/node/files.ts";
+import { fail, messageOf, note, shellWord } from "#api/node/subcommand.ts";
 import { ATTACHMENT_BYTES_MAX, decodeText, err, ok, pluralize, type Result } from "#beam/base/index.ts";
 import { CHAPTERS } from "#catalog/chapters.ts";
 import { assembleSite } from "#course/chapters/host/assemble-site.ts";
 import { type CourseSource, collectCourse } from "#course/chapters/host/collect-course.ts";
 import { writeCourseList } from "#course/chapters/model/own-course.ts";
-import { claimFilesIn, outputFolder, userPath } from "#worker/node/files.ts";
-import { fail, messageOf, note, shellWord } from "#worker/node/subcommand.ts";
 import { loadTool } from "../browser/load-tool.ts";
 import { isCheckout } from "../checkout.ts";
 import { createPrivateFileTest, isWithin } from "../private-paths.ts";

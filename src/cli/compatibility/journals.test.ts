@@ -1,9 +1,9 @@
 /** Every released journal opens with all that it holds. `replays.long.test.ts` runs them. */
 
 import { describe, expect, it } from "vitest";
+import type { RunPlan } from "#api/node/run-options.ts";
+import { parseOptions } from "#api/node/subcommand.ts";
 import { asTypedIn, runPythonInProcess } from "#testing/testkit/released.ts";
-import type { RunPlan } from "#worker/node/run-options.ts";
-import { parseOptions } from "#worker/node/subcommand.ts";
 import { planOf, planOptions } from "../run-plan.ts";
 import { RETIRED_PARAMETERS } from "./testkit/fields.ts";
 import { JOURNALS } from "./testkit/journals.ts";

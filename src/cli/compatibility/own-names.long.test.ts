@@ -19,7 +19,7 @@ import { foldersOf } from "#catalog/folders.ts";
 import { PLATFORM_FEATURES } from "#catalog/generated/features.ts";
 import { SCENARIO_FOLDERS } from "#catalog/generated/folders.ts";
 import * as reserved from "#catalog/reserved-names.ts";
-import { firstPageOfRun, pagesOf } from "#dashboard/shell/navigation/index.ts";
+import { firstPageOfRun, pagesOf } from "#dashboard/state/navigation/index.ts";
 import { loadElixir } from "#elixir/index.ts";
 import { compileForPlatform } from "#elixir/platform/index.ts";
 import { platform } from "#scenarios/platform/scenarios/platform.ts";

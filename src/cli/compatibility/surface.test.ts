@@ -12,9 +12,9 @@ import { LABS } from "#catalog/labs.ts";
 import { findScenario, SCENARIOS } from "#catalog/scenarios.ts";
 import { SEEDED_BUGS } from "#catalog/seeded-bugs.ts";
 import { FORMER_LESSONS } from "#course/chapters/model/former-lessons.ts";
-import { PAGE_IDS } from "#dashboard/shell/navigation/index.ts";
-import { VERBS } from "#dashboard/shell/state/input-codec.ts";
-import { type Address, parseAddress } from "#dashboard/shell/state/url-state.ts";
+import { VERBS } from "#dashboard/state/input-codec.ts";
+import { PAGE_IDS } from "#dashboard/state/navigation/index.ts";
+import { type Address, parseAddress } from "#dashboard/state/url-state.ts";
 import { RELEASES, readReleased, runCli } from "#testing/testkit/released.ts";
 import { CHANGED_DEFAULTS, RETIRED_PARAMETERS } from "./testkit/fields.ts";
 

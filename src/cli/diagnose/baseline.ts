@@ -12,9 +12,9 @@
  */
 
 import * as v from "valibot";
+import { readText } from "#api/node/files.ts";
 import { err, ok, parseJson, type Result } from "#beam/base/index.ts";
 import type { Finding } from "#elixir/diagnosis/report.ts";
-import { readText } from "#worker/node/files.ts";
 
 export const REPORT_VERSION = 1;
 

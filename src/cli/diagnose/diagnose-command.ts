@@ -2,6 +2,24 @@
 
 import { existsSync, readdirSync, writeFileSync } from "node:fs";
 import { relative, sep } from "node:path";
+import {
+  claimFilesIn,
+  isFolder,
+  namesFolder,
+  outputFolder,
+  outputPath,
+  readText,
+  userPath,
+} from "#api/node/files.ts";
+import {
+  type CommandBody,
+  durationOption,
+  fail,
+  note,
+  type ParsedOptions,
+  parseOptions,
+  wholeNumbers,
+} from "#api/node/subcommand.ts";
 import { err, ok, percentText, pluralize, type Result } from "#beam/base/index.ts";
 import { SEED_MAX } from "#beam/world/journal.ts";
 import {
@@ -14,24 +32,6 @@ import {
 import { shortList } from "#elixir/diagnosis/wording.ts";
 import { bundleOf, filesOfBundle, type ProjectFile } from "#elixir/project/bundle.ts";
 import { PROJECT_LIMITS } from "#elixir/project/files.ts";
-import {
-  claimFilesIn,
-  isFolder,
-  namesFolder,
-  outputFolder,
-  outputPath,
-  readText,
-  userPath,
-} from "#worker/node/files.ts";
-import {
-  type CommandBody,
-  durationOption,
-  fail,
-  note,
-  type ParsedOptions,
-  parseOptions,
-  wholeNumbers,
-} from "#worker/node/subcommand.ts";
 import { alignedLines } from "../columns.ts";
 import { type Project, readCheckout } from "../elixir-project.ts";
 import { INCLUDE_PRIVATE, mustHideValues, VALUES_LEFT_OUT } from "../private-files.ts";

@@ -3,6 +3,8 @@
 import { mkdirSync, mkdtempSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { attachText, readResources } from "#api/node/resources.ts";
+import { note } from "#api/node/subcommand.ts";
 import type { DiagnosedScenario, PreparedDiagnosis } from "#api/user-code/elixir/diagnose.ts";
 import { installScenario } from "#api/user-code/install.ts";
 import { ensure } from "#beam/base/index.ts";
@@ -10,8 +12,6 @@ import { type Journal, journalOf } from "#beam/world/journal.ts";
 import { World } from "#beam/world/world.ts";
 import type { Finding, Moment } from "#elixir/diagnosis/report.ts";
 import { bundleOf } from "#elixir/project/bundle.ts";
-import { attachText, readResources } from "#worker/node/resources.ts";
-import { note } from "#worker/node/subcommand.ts";
 import { CODE_PARAMETER } from "#worker/user-code.ts";
 
 export interface ReportedFinding extends Finding {

@@ -1,7 +1,7 @@
 /** What `mabeam test` prints while it runs: the tests' output, failures and progress. */
 
+import { startLine } from "#api/node/progress.ts";
 import { pluralize } from "#beam/base/index.ts";
-import { startLine } from "#worker/node/progress.ts";
 import { failureText, type TestResult } from "./report.ts";
 
 const MARKS = { passed: ".", skipped: "*", excluded: "", failed: "", unsupported: "?", unfinished: "?" };

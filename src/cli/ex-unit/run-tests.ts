@@ -1,6 +1,8 @@
 /** Compiles each target once, and runs its tests, and reports their results in order. */
 
 import { join, relative } from "node:path";
+import { userPath } from "#api/node/files.ts";
+import { note } from "#api/node/subcommand.ts";
 import { compileTests } from "#api/user-code/elixir/test-scenario.ts";
 import { err, ok, type Result } from "#beam/base/index.ts";
 import { warningText } from "#beam/world/console.ts";
@@ -13,8 +15,6 @@ import {
   type TestSuite,
 } from "#elixir/index.ts";
 import { bundleOf, filesOfBundle } from "#elixir/project/bundle.ts";
-import { userPath } from "#worker/node/files.ts";
-import { note } from "#worker/node/subcommand.ts";
 import type { UserCode } from "#worker/user-code.ts";
 import { type Evidence, Journals, NO_EVIDENCE } from "./journals.ts";
 import type { Printer } from "./printer.ts";

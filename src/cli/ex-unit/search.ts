@@ -1,5 +1,6 @@
 /** Runs one test under one seed after another, until one does not pass. The main thread and the workers share it. */
 
+import { messageOf } from "#api/node/subcommand.ts";
 import type { Leftovers } from "#elixir/diagnosis/report.ts";
 import {
   placeKeyOf,
@@ -8,7 +9,6 @@ import {
   type UnsupportedUse,
   watchLeftovers,
 } from "#elixir/index.ts";
-import { messageOf } from "#worker/node/subcommand.ts";
 
 export interface Search {
   readonly firstSeed: number;

@@ -2,6 +2,7 @@
 
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
+import { isFolder, userPath } from "#api/node/files.ts";
 import { err, ok, type Result } from "#beam/base/index.ts";
 import type { ListedTest } from "#elixir/index.ts";
 import type { ProjectFile } from "#elixir/project/bundle.ts";
@@ -13,7 +14,6 @@ import {
   REQUIRED_FILE,
   TESTS_MARK,
 } from "#elixir/project/files.ts";
-import { isFolder, userPath } from "#worker/node/files.ts";
 import { appsFolderOf, readCheckout, readProject } from "../elixir-project.ts";
 import { isWithin } from "../private-paths.ts";
 

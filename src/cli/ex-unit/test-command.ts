@@ -1,17 +1,17 @@
 /** `mabeam test`: runs ExUnit tests under many seeded schedules. */
 
 import { writeFileSync } from "node:fs";
-import { err, ok, type Result } from "#beam/base/index.ts";
-import { SEED_MAX } from "#beam/world/journal.ts";
-import { TEST_BUDGET } from "#elixir/index.ts";
-import { namesFolder, outputPath } from "#worker/node/files.ts";
+import { namesFolder, outputPath } from "#api/node/files.ts";
 import {
   type CommandBody,
   fail,
   type ParsedOptions,
   parseOptions,
   wholeNumbers,
-} from "#worker/node/subcommand.ts";
+} from "#api/node/subcommand.ts";
+import { err, ok, type Result } from "#beam/base/index.ts";
+import { SEED_MAX } from "#beam/world/journal.ts";
+import { TEST_BUDGET } from "#elixir/index.ts";
 import { INCLUDE_PRIVATE, mustHideValues } from "../private-files.ts";
 import { junitText } from "./junit.ts";
 import { Printer } from "./printer.ts";

@@ -2,9 +2,9 @@
 
 import { availableParallelism } from "node:os";
 import { setImmediate } from "node:timers/promises";
+import { JobQueue } from "#api/node/job-queue.ts";
+import { messageOf, note } from "#api/node/subcommand.ts";
 import type { TestOptions } from "#elixir/index.ts";
-import { JobQueue } from "#worker/node/job-queue.ts";
-import { messageOf, note } from "#worker/node/subcommand.ts";
 import type { RemoteWorker } from "#worker/remote-worker.ts";
 import { startRemote } from "../thread.ts";
 import type { Outcome, Search } from "./search.ts";

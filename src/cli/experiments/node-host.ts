@@ -1,7 +1,7 @@
 /** Creates the host that runs experiments in Node. It is the browser's host, with Node's files and clock. */
 
+import { readResource } from "#api/node/resources.ts";
 import { createExperimentHost, type ExperimentHost, type Progress } from "#worker/experiment-host.ts";
-import { readResource } from "#worker/node/resources.ts";
 
 export function createNodeHost(report: (progress: Progress) => void): ExperimentHost {
   return createExperimentHost({

@@ -6,6 +6,16 @@ import type { Readable, Writable } from "node:stream";
 import { nextEntryNumber } from "#analysis/console/transcript.ts";
 import { outcomesOf } from "#analysis/run/input-outcomes.ts";
 import type { Run } from "#analysis/run/run.ts";
+import { outputPath, readLines, readText } from "#api/node/files.ts";
+import { PLAN_USAGE, type RunPlan } from "#api/node/run-options.ts";
+import {
+  type CommandBody,
+  durationOption,
+  fail,
+  note,
+  type ParsedOptions,
+  parseOptions,
+} from "#api/node/subcommand.ts";
 import { NOTHING_TO_RUN } from "#api/user-code/code-error.ts";
 import { err, INPUT_LIMITS, type Result } from "#beam/base/index.ts";
 import type { Node } from "#beam/kernel/index.ts";
@@ -17,16 +27,6 @@ import { isIncomplete } from "#elixir/console/incomplete.ts";
 import { readLeader, readServer } from "#foundation/consensus/index.ts";
 import { loadConsole } from "#worker/load-console.ts";
 import { loadSimd } from "#worker/load-simd.ts";
-import { outputPath, readLines, readText } from "#worker/node/files.ts";
-import { PLAN_USAGE, type RunPlan } from "#worker/node/run-options.ts";
-import {
-  type CommandBody,
-  durationOption,
-  fail,
-  note,
-  type ParsedOptions,
-  parseOptions,
-} from "#worker/node/subcommand.ts";
 import { isProjectPath } from "../code-file.ts";
 import { type FailedGuess, failedGuessOf } from "../failed-guess.ts";
 import { INCLUDE_PRIVATE, noteFilesLeftOut } from "../private-files.ts";

@@ -4,7 +4,7 @@ import { mkdtempSync, realpathSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";
-import type { LabInfo } from "#worker/labs/model/results.ts";
+import type { LabInfo } from "#analysis/labs/results.ts";
 import { checkConfined } from "./check-confined.ts";
 
 const folder = realpathSync(mkdtempSync(join(tmpdir(), "mabeam-check-")));

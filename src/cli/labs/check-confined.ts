@@ -1,9 +1,9 @@
 /** Checks one solution in a confined process. */
 
 import { fileURLToPath } from "node:url";
+import type { LabFailure } from "#analysis/labs/results.ts";
+import { messageOf } from "#api/node/subcommand.ts";
 import { journalOfFailure } from "#worker/labs/lab-files.ts";
-import type { LabFailure } from "#worker/labs/model/results.ts";
-import { messageOf } from "#worker/node/subcommand.ts";
 import type { UserCode } from "#worker/user-code.ts";
 import type { Limits } from "../confine/command.ts";
 import { type Ending, OUTPUT_MB_MAX, runConfined } from "../confine/run-confined.ts";

@@ -2,11 +2,11 @@
 
 import { readFileSync, writeSync } from "node:fs";
 import process from "node:process";
+import { checkSteps } from "#analysis/labs/check.ts";
+import type { LabSession } from "#analysis/labs/lab.ts";
 import { CodeError } from "#api/user-code/code-error.ts";
 import { loadLab, loadSolution } from "#api/user-code/labs/load-lab.ts";
 import { isElixirFile } from "#elixir/project/files.ts";
-import { checkSteps } from "#worker/labs/model/check.ts";
-import type { LabSession } from "#worker/labs/model/lab.ts";
 import { loadSimd } from "#worker/load-simd.ts";
 import { lockDown } from "../confine/lock-down.ts";
 import type { CheckRequest, ChildMessage } from "./protocol.ts";

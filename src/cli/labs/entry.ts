@@ -2,9 +2,9 @@
 
 import { lstatSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { basename, dirname, relative, sep } from "node:path";
+import { claimInput } from "#api/node/file-claims.ts";
+import { isFolder } from "#api/node/files.ts";
 import { decodeFile } from "#beam/base/index.ts";
-import { claimInput } from "#worker/node/file-claims.ts";
-import { isFolder } from "#worker/node/files.ts";
 import { createPrivateFileTest } from "../private-paths.ts";
 
 export interface FileEntry {

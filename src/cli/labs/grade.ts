@@ -4,11 +4,11 @@ import { existsSync, lstatSync, mkdirSync, readdirSync, writeFileSync } from "no
 import { availableParallelism, totalmem } from "node:os";
 import { dirname, join, relative, sep } from "node:path";
 import { csvTable } from "#analysis/exports/csv.ts";
+import { isFolder, outputFolder, outputPath, userPath } from "#api/node/files.ts";
+import { fail, note, type ParsedOptions, wholeNumbers } from "#api/node/subcommand.ts";
 import { err, ok, pluralize, type Result } from "#beam/base/index.ts";
 import { ENGINE_VERSION } from "#beam/world/engine.ts";
 import { attachmentOf } from "#worker/attachments/reference.ts";
-import { isFolder, outputFolder, outputPath, userPath } from "#worker/node/files.ts";
-import { fail, note, type ParsedOptions, wholeNumbers } from "#worker/node/subcommand.ts";
 import { hasNetworkNamespace } from "../confine/command.ts";
 import { VERSION } from "../nats/job.ts";
 import { INCLUDE_PRIVATE } from "../private-files.ts";

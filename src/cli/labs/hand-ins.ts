@@ -11,12 +11,12 @@
  * @format Hand-in
  */
 
+import type { LabInfo } from "#analysis/labs/results.ts";
 import { decodeBytes, decodeText, err, isHiddenPath, ok, type Result } from "#beam/base/index.ts";
 import type { ProjectFile } from "#elixir/project/bundle.ts";
 import { isElixirFile, isSkippedFolder } from "#elixir/project/files.ts";
 import { createIgnoreTest, GITIGNORE, markIgnored } from "#elixir/project/git-ignore.ts";
 import { labIdIn } from "#worker/labs/lab-files.ts";
-import type { LabInfo } from "#worker/labs/model/results.ts";
 import type { UserCode } from "#worker/user-code.ts";
 import { type Entry, isSystemFile, isZip } from "./entry.ts";
 import { printable } from "./printable.ts";

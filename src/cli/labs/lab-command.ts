@@ -3,15 +3,10 @@
 import { randomInt } from "node:crypto";
 import { existsSync, lstatSync, writeFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
-import { importCandidates } from "#api/user-code/source-files.ts";
-import { err, ok, pluralize, type Result } from "#beam/base/index.ts";
-import { SEED_MAX } from "#beam/world/journal.ts";
-import { LABS } from "#catalog/labs.ts";
-import { isElixirFile } from "#elixir/project/files.ts";
-import { PRINTS_MAX } from "#worker/labs/model/prints.ts";
-import type { LabInfo, LabLanguage, StageResult } from "#worker/labs/model/results.ts";
-import { isFolder, outputPath, userPath } from "#worker/node/files.ts";
-import { startLine } from "#worker/node/progress.ts";
+import { PRINTS_MAX } from "#analysis/labs/prints.ts";
+import type { LabInfo, LabLanguage, StageResult } from "#analysis/labs/results.ts";
+import { isFolder, outputPath, userPath } from "#api/node/files.ts";
+import { startLine } from "#api/node/progress.ts";
 import {
   type CommandBody,
   fail,
@@ -19,7 +14,12 @@ import {
   type ParsedOptions,
   parseOptions,
   wholeNumbers,
-} from "#worker/node/subcommand.ts";
+} from "#api/node/subcommand.ts";
+import { importCandidates } from "#api/user-code/source-files.ts";
+import { err, ok, pluralize, type Result } from "#beam/base/index.ts";
+import { SEED_MAX } from "#beam/world/journal.ts";
+import { LABS } from "#catalog/labs.ts";
+import { isElixirFile } from "#elixir/project/files.ts";
 import type { UserCode } from "#worker/user-code.ts";
 import { INCLUDE_PRIVATE } from "../private-files.ts";
 import { isPrivateFile } from "../private-paths.ts";

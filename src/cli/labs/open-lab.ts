@@ -2,14 +2,14 @@
 
 import { resolve } from "node:path";
 import { fileURLToPath } from "node:url";
+import type { LabInfo } from "#analysis/labs/results.ts";
+import { note } from "#api/node/subcommand.ts";
 import { CodeError } from "#api/user-code/code-error.ts";
 import { loadLab } from "#api/user-code/labs/load-lab.ts";
 import { err, nearestName, ok, type Result } from "#beam/base/index.ts";
 import type { LabEntry } from "#catalog/lab-entry.ts";
 import { LABS } from "#catalog/labs.ts";
 import { labFileName } from "#worker/labs/lab-files.ts";
-import type { LabInfo } from "#worker/labs/model/results.ts";
-import { note } from "#worker/node/subcommand.ts";
 import type { UserCode } from "#worker/user-code.ts";
 import { isCheckout } from "../checkout.ts";
 import { isPrivateFile } from "../private-paths.ts";

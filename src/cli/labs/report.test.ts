@@ -1,7 +1,7 @@
 /** The command believes only as much of a confined process as fits the lab. */
 
 import { expect, it } from "vitest";
-import type { LabInfo } from "#worker/labs/model/results.ts";
+import type { LabInfo } from "#analysis/labs/results.ts";
 import { parseMessage } from "./protocol.ts";
 import { reportOf } from "./report.ts";
 

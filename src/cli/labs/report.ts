@@ -1,8 +1,8 @@
 /** The result of a hand-in. Titles, points and the score come from the lab, whatever the confined process claims. */
 
+import type { LabFailure, LabInfo, StageResult } from "#analysis/labs/results.ts";
 import { ENGINE_VERSION } from "#beam/world/engine.ts";
 import { JOURNAL_VERSION } from "#beam/world/journal.ts";
-import type { LabFailure, LabInfo, StageResult } from "#worker/labs/model/results.ts";
 import type { ReportedStage, Seeds } from "./protocol.ts";
 
 /** Why a hand-in has no results. The kinds are part of the JSON and CSV formats. */

@@ -1,9 +1,9 @@
 /** A solution or a lab as a file. */
 
+import { readText } from "#api/node/files.ts";
 import { normaliseText, ok, type Result } from "#beam/base/index.ts";
 import { fileNameOf } from "#beam/world/attachments.ts";
 import { attachmentOf } from "#worker/attachments/reference.ts";
-import { readText } from "#worker/node/files.ts";
 import type { UserCode } from "#worker/user-code.ts";
 
 /**

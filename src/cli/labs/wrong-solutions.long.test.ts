@@ -10,13 +10,13 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
+import { RUNS } from "#analysis/labs/lab.ts";
 import { loadLab, loadSolution } from "#api/user-code/labs/load-lab.ts";
 import { replayOf } from "#api/user-code/labs/testkit/replay.ts";
 import { checkSolution, failedCheck } from "#api/user-code/labs/testkit/small-lab.ts";
 import { labFileOf, mistakesOf, TESTED_LABS } from "#api/user-code/labs/testkit/solutions.ts";
 import { runBinary } from "#testing/testkit/binary.ts";
 import { testSeeds } from "#testing/testkit/seeds.ts";
-import { RUNS } from "#worker/labs/model/lab.ts";
 import { journalText, reportOfMessage } from "./check-confined.ts";
 import { parseMessage } from "./protocol.ts";
 

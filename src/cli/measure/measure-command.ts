@@ -7,11 +7,11 @@ import { isComparable, marksOf, markText, type SweepRun } from "#analysis/experi
 import { sweepCsv, sweepRows } from "#analysis/experiments/sweep-table.ts";
 import { answerText } from "#analysis/experiments/sweep-text.ts";
 import { findCommonMistakes } from "#analysis/run/mistakes.ts";
+import { natsUsage } from "#api/node/nats-options.ts";
+import { PLAN_USAGE } from "#api/node/run-options.ts";
+import { type CommandBody, fail, note, noteUnused, parseOptions } from "#api/node/subcommand.ts";
+import { tableNotesField } from "#api/node/table-text.ts";
 import { runRefinedSweep } from "#worker/experiments.ts";
-import { natsUsage } from "#worker/node/nats-options.ts";
-import { PLAN_USAGE } from "#worker/node/run-options.ts";
-import { type CommandBody, fail, note, noteUnused, parseOptions } from "#worker/node/subcommand.ts";
-import { tableNotesField } from "#worker/node/table-text.ts";
 import { notesOf } from "../run-plan.ts";
 import { DEFAULT_SEEDS, describeRepeatedValues, measurePlanOf, OPTIONS } from "./measure-plan.ts";
 import { measureText } from "./measure-text.ts";

@@ -12,14 +12,14 @@ import {
 } from "#analysis/experiments/sweep.ts";
 import { pointText } from "#analysis/experiments/sweep-text.ts";
 import { readResults } from "#analysis/run/results.ts";
+import { outputPath } from "#api/node/files.ts";
+import { NATS_OPTIONS, type NatsServer, natsServerOf } from "#api/node/nats-options.ts";
+import { readResources } from "#api/node/resources.ts";
+import type { RunPlan } from "#api/node/run-options.ts";
+import { type OptionSpec, type ParsedOptions, wholeNumbers } from "#api/node/subcommand.ts";
 import { err, listed, ok, type Result } from "#beam/base/index.ts";
 import { SEED_MAX } from "#beam/world/journal.ts";
 import { ownTeamOf } from "#mabeam/platform/index.ts";
-import { outputPath } from "#worker/node/files.ts";
-import { NATS_OPTIONS, type NatsServer, natsServerOf } from "#worker/node/nats-options.ts";
-import { readResources } from "#worker/node/resources.ts";
-import type { RunPlan } from "#worker/node/run-options.ts";
-import { type OptionSpec, type ParsedOptions, wholeNumbers } from "#worker/node/subcommand.ts";
 import { openPlan, planOf, planOptions, withProjectHere } from "../run-plan.ts";
 import { checkParameters } from "../settings.ts";
 

@@ -6,6 +6,7 @@ import { isComparable, markText, type SweepRun } from "#analysis/experiments/swe
 import { type SweepRow, sweepRows } from "#analysis/experiments/sweep-table.ts";
 import { absentActionText, answerText, pointText, resultText } from "#analysis/experiments/sweep-text.ts";
 import { formatSeconds, NBSP } from "#analysis/figures/numbers.ts";
+import type { RunPlan } from "#api/node/run-options.ts";
 import { pluralize, SECOND_US } from "#beam/base/index.ts";
 import { median } from "#beam/numeric/index.ts";
 import {
@@ -14,7 +15,6 @@ import {
   type ResultSpec,
   TEAM_MESSAGES_RESULT,
 } from "#beam/world/run-result.ts";
-import type { RunPlan } from "#worker/node/run-options.ts";
 import { alignedLines } from "../columns.ts";
 import { runName } from "../settings.ts";
 import { printable } from "../summary-text.ts";

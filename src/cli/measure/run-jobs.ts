@@ -7,12 +7,12 @@
 import type { ExperimentOutcome } from "#analysis/experiments/order.ts";
 import type { Sweep, SweepJob, SweepPlan } from "#analysis/experiments/sweep.ts";
 import { type SweepRun, sweepRunOf } from "#analysis/experiments/sweep-runs.ts";
+import type { NatsServer } from "#api/node/nats-options.ts";
+import { startProgress } from "#api/node/progress.ts";
 import type { Result } from "#beam/base/index.ts";
 import { needsConsole } from "#beam/world/console.ts";
 import { createExperimentPool } from "#worker/experiment-pool.ts";
 import { runSweep } from "#worker/experiments.ts";
-import type { NatsServer } from "#worker/node/nats-options.ts";
-import { startProgress } from "#worker/node/progress.ts";
 import { createNodeHost } from "../experiments/node-host.ts";
 import { startExperimentThread } from "../experiments/threads.ts";
 import { runOnWorkers } from "../nats/remote.ts";

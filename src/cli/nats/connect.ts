@@ -3,8 +3,8 @@
 import { type JetStreamManager, jetstreamManager, type StreamConfig } from "@nats-io/jetstream";
 import { credsAuthenticator, type NatsConnection } from "@nats-io/nats-core";
 import { connect, type NodeConnectionOptions } from "@nats-io/transport-node";
-import type { NatsServer } from "#worker/node/nats-options.ts";
-import { messageOf, note } from "#worker/node/subcommand.ts";
+import type { NatsServer } from "#api/node/nats-options.ts";
+import { messageOf, note } from "#api/node/subcommand.ts";
 
 export interface Connection {
   readonly nats: NatsConnection;

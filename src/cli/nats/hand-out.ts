@@ -7,9 +7,9 @@
 
 import { randomUUID } from "node:crypto";
 import { type Msg, type NatsConnection, RequestError, type Subscription } from "@nats-io/nats-core";
+import type { NatsServer } from "#api/node/nats-options.ts";
+import { note } from "#api/node/subcommand.ts";
 import { pluralize, type Result } from "#beam/base/index.ts";
-import type { NatsServer } from "#worker/node/nats-options.ts";
-import { note } from "#worker/node/subcommand.ts";
 import { type Connection, connectTo } from "./connect.ts";
 import { type JobFiles, type JobMessage, type RemoteJob, VERSION } from "./job.ts";
 import {

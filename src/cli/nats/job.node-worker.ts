@@ -1,9 +1,9 @@
 /** A thread that runs the jobs of `worker`, with the same functions as a local command. */
 
 import { workerData } from "node:worker_threads";
+import { messageOf } from "#api/node/subcommand.ts";
 import { err, ok, type Result } from "#beam/base/index.ts";
 import { loadSimd } from "#worker/load-simd.ts";
-import { messageOf } from "#worker/node/subcommand.ts";
 import { carryOut } from "../campaign/block.ts";
 import { adoptCode } from "../code-file.ts";
 import { createNodeHost } from "../experiments/node-host.ts";

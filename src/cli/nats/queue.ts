@@ -33,7 +33,7 @@ import {
   type StreamConfig,
 } from "@nats-io/jetstream";
 import { nanos } from "@nats-io/nats-core";
-import { messageOf } from "#worker/node/subcommand.ts";
+import { messageOf } from "#api/node/subcommand.ts";
 import type { Connection } from "./connect.ts";
 import { describeStream, SizeLimitError } from "./refusals.ts";
 import { ACK_WAIT_MS } from "./waits.ts";

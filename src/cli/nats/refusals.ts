@@ -3,7 +3,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { StreamConfig } from "@nats-io/jetstream";
 import { type NatsConnection, PermissionViolationError } from "@nats-io/nats-core";
-import { messageOf } from "#worker/node/subcommand.ts";
+import { messageOf } from "#api/node/subcommand.ts";
 
 const PING_MS = 1_000;
 

@@ -1,10 +1,10 @@
 /** How a command reaches its workers. The NATS client is loaded only here, when `--nats` is given. */
 
+import type { NatsServer } from "#api/node/nats-options.ts";
+import { readResource } from "#api/node/resources.ts";
 import { decodeBytes } from "#beam/base/index.ts";
 import { referencesIn } from "#beam/world/attachments.ts";
 import type { Parameters } from "#beam/world/scenario.ts";
-import type { NatsServer } from "#worker/node/nats-options.ts";
-import { readResource } from "#worker/node/resources.ts";
 import { loadedCode } from "../code-file.ts";
 import type { Work } from "./hand-out.ts";
 

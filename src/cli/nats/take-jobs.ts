@@ -7,10 +7,10 @@
 import { hostname } from "node:os";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Consumer, JsMsg } from "@nats-io/jetstream";
+import type { NatsServer } from "#api/node/nats-options.ts";
+import { messageOf, note } from "#api/node/subcommand.ts";
 import { ensure, err, type Result } from "#beam/base/index.ts";
 import { needsConsole } from "#beam/world/console.ts";
-import type { NatsServer } from "#worker/node/nats-options.ts";
-import { messageOf, note } from "#worker/node/subcommand.ts";
 import type { RemoteWorker } from "#worker/remote-worker.ts";
 import { startRemote } from "../thread.ts";
 import { type Connection, connectTo } from "./connect.ts";

@@ -1,10 +1,10 @@
 /** `worker`: takes the jobs of `campaign`, `measure`, `optimise` and `roadmap` from a NATS server. */
 
 import { availableParallelism } from "node:os";
+import { NATS_OPTIONS, natsServerOf } from "#api/node/nats-options.ts";
+import { type CommandBody, fail, note, parseOptions, wholeNumbers } from "#api/node/subcommand.ts";
 import { pluralize, type Result } from "#beam/base/index.ts";
 import { loadNatsBenchmark } from "#catalog/simulator-tools.ts";
-import { NATS_OPTIONS, natsServerOf } from "#worker/node/nats-options.ts";
-import { type CommandBody, fail, note, parseOptions, wholeNumbers } from "#worker/node/subcommand.ts";
 import { type JobMessage, type RemoteJob, VERSION } from "./job.ts";
 
 const USAGE = `usage: mabeam worker --nats URL [options]

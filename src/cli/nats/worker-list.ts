@@ -1,7 +1,7 @@
 /** The workers that a command knows of. It tells the user about those that it refuses, and when there is none. */
 
 import type { Msg, NatsConnection } from "@nats-io/nats-core";
-import { note } from "#worker/node/subcommand.ts";
+import { note } from "#api/node/subcommand.ts";
 import { WORKERS_SUBJECT, type WorkerInfo } from "./queue.ts";
 
 const WINDOW_MIN = 8;

@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { Run } from "#analysis/run/run.ts";
 import { giveInput } from "#beam/world/give-input.ts";
 import { optionsFor } from "#testing/testkit/sim/open-run.ts";
-import { LANDING_RUN } from "../shell/state/session-address.ts";
+import { LANDING_RUN } from "../state/session-address.ts";
 import { restartToDraw } from "./supervisors/ui/last-restart.tsx";
 import { createSupervisionView } from "./supervisors/view/supervision-view.ts";
 

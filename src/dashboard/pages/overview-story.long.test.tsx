@@ -7,7 +7,7 @@ import { readProposals } from "#mabeam/platform/index.ts";
 import { openLivePage } from "#testing/testkit/live-page.tsx";
 import { createNews } from "#worker/views/run-view.ts";
 import { storyOf as whyOf } from "#worker/views/why-rows.ts";
-import { runStore } from "../shell/state/hooks.ts";
+import { runStore } from "../state/hooks.ts";
 import { outcomeOf } from "./decisions/ui/proposals/outcome.ts";
 import { readActivity } from "./decisions/view/proposals/activity.ts";
 import { createProposalsView } from "./decisions/view/proposals/proposals-view.ts";

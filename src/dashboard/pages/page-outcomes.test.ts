@@ -5,7 +5,7 @@ import { Run } from "#analysis/run/run.ts";
 import { giveInput } from "#beam/world/give-input.ts";
 import { optionsFor } from "#testing/testkit/sim/open-run.ts";
 import { inspectNode } from "#worker/views/inspect-node.ts";
-import { LANDING_RUN } from "../shell/state/session-address.ts";
+import { LANDING_RUN } from "../state/session-address.ts";
 import { agentsOutcome } from "./agents/ui/agent-details.tsx";
 import { createAgentsView } from "./agents/view/agents-view.ts";
 import { createTopologyView } from "./cluster/view/topology-view.ts";

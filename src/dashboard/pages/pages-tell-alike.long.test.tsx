@@ -6,7 +6,7 @@ import { expect, test } from "vitest";
 import { tellEvent } from "#analysis/narration/narrate.ts";
 import { openLivePage } from "#testing/testkit/live-page.tsx";
 import { createDomainRows } from "#worker/views/domain-log-rows.ts";
-import { uiStore } from "../shell/state/hooks.ts";
+import { uiStore } from "../state/hooks.ts";
 
 const textOf = (selector: string): string =>
   (document.querySelector(selector)?.textContent ?? "").replaceAll("\u00a0", " ");

@@ -3,13 +3,13 @@
 import { type ReactNode, use, useState } from "react";
 import type { FaultFacade, FaultFacts, FaultParameter } from "#worker/fault-facade.ts";
 import { loadFaults } from "#worker/load-faults.ts";
-import { LoadFailure } from "../shell/loading/load-failure.tsx";
-import { useCode } from "../shell/loading/use-code.ts";
-import { useSession } from "../shell/session-context.tsx";
-import { useRun } from "../shell/state/hooks.ts";
+import { useRun } from "../state/hooks.ts";
+import { useSession } from "../state/session-context.tsx";
 import { draftOf, meaningOf } from "./faults/draft.ts";
 import { Form } from "./form.tsx";
 import { type Field, type FieldValue, rangeText } from "./form-fields.ts";
+import { LoadFailure } from "./loading/load-failure.tsx";
+import { useCode } from "./loading/use-code.ts";
 import type { ActionFormSpec } from "./panel-types.ts";
 import { ReadOnlyRun } from "./picture/page-topic.tsx";
 import { spelled } from "./widgets/words.ts";

@@ -2,12 +2,12 @@
 import { memo, type ReactNode, useEffect, useRef, useState } from "react";
 import { formatSeconds } from "#analysis/figures/numbers.ts";
 import type { MarkKind, NarrationLine, TimelineMark } from "#worker/assigns/views.ts";
-import { EventLink, NO_EVENTS } from "../shell/event-link.tsx";
-import { MarkGlyph } from "../shell/mark-key.tsx";
-import { useSession } from "../shell/session-context.tsx";
-import { useAssigns, useRun } from "../shell/state/hooks.ts";
-import { MARK_KINDS, MARK_STYLES, markIndexAt } from "../shell/strip-marks.ts";
+import { useAssigns, useRun } from "../state/hooks.ts";
+import { useSession } from "../state/session-context.tsx";
+import { EventLink, NO_EVENTS } from "./event-link.tsx";
 import { Terms } from "./glossary/terms.tsx";
+import { MarkGlyph } from "./mark-key.tsx";
+import { MARK_KINDS, MARK_STYLES, markIndexAt } from "./strip/strip-marks.ts";
 import { Button } from "./widgets/button.tsx";
 import { formatTime, unbroken } from "./widgets/format.ts";
 import { LevelSwitch } from "./widgets/level-switch.tsx";

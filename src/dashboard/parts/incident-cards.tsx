@@ -5,9 +5,9 @@ import type { IncidentCard } from "#analysis/incident/card.ts";
 import { incidentCards, nameSetting } from "#analysis/incident/cards.ts";
 import { findResponse, type Incident } from "#analysis/incident/incident.ts";
 import { SECOND_US } from "#beam/base/index.ts";
-import { lazyComponent } from "../shell/loading/lazy-component.tsx";
-import { uiStore, useRun, useUi } from "../shell/state/hooks.ts";
-import { select, setPage, setParams } from "../shell/state/ui-store.ts";
+import { uiStore, useRun, useUi } from "../state/hooks.ts";
+import { select, setPage, setParams } from "../state/ui-store.ts";
+import { lazyComponent } from "./loading/lazy-component.tsx";
 import { type StoryCard, StoryCards } from "./story-cards.tsx";
 import { unbroken } from "./widgets/format.ts";
 

@@ -6,11 +6,11 @@ import { actionTarget, type Incident, type Timeline, type TimelineBar } from "#a
 import { resultCard } from "#analysis/incident/result-card.ts";
 import { describeBar, describeMark, listTimeline } from "#analysis/incident/timeline-text.ts";
 import { SECOND_US } from "#beam/base/index.ts";
-import { lazyComponent } from "../shell/loading/lazy-component.tsx";
-import { compareStore } from "../shell/state/compare-store.ts";
-import { uiStore, useUi } from "../shell/state/hooks.ts";
-import { select, setPage } from "../shell/state/ui-store.ts";
-import { useComparison } from "../tools/compare/use-comparison.ts";
+import { compareStore } from "../state/compare-store.ts";
+import { uiStore, useUi } from "../state/hooks.ts";
+import { select, setPage } from "../state/ui-store.ts";
+import { useComparison } from "../state/use-comparison.ts";
+import { lazyComponent } from "./loading/lazy-component.tsx";
 import { StoryCards } from "./story-cards.tsx";
 import { unbroken } from "./widgets/format.ts";
 import "./incident-timeline.css";

@@ -1,11 +1,11 @@
 /** The controls of a panel: buttons, selects, downloads, file choosers, and the forms of actions. */
 
 import { type ReactNode, use, useRef, useState } from "react";
-import { saveFile } from "../shell/save-file.ts";
-import { SessionContext } from "../shell/session-context.tsx";
+import { SessionContext } from "../state/session-context.tsx";
 import { ActionForm } from "./action-form.tsx";
 import { Choice } from "./choice.tsx";
 import type { ActionFormSpec, Control } from "./panel-types.ts";
+import { saveFile } from "./save-file.ts";
 import { Button } from "./widgets/button.tsx";
 
 /** A row of controls, and below it the one action's form that is unfolded. */

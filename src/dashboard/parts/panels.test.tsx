@@ -5,7 +5,7 @@ import { globSync, readFileSync } from "node:fs";
 import { cleanup, fireEvent, render, screen } from "@testing-library/react";
 import { afterEach, expect, test, vi } from "vitest";
 import { loadFaults } from "#worker/load-faults.ts";
-import { SessionProvider } from "../shell/session-context.tsx";
+import { SessionProvider } from "../state/session-context.tsx";
 import { defineTable, flagCell, formatCell, listActionForms } from "./panel-types.ts";
 import { PanelSections, Panels } from "./panels.tsx";
 

@@ -2,8 +2,8 @@
 
 import { type ReactNode, use } from "react";
 import { ensure } from "#beam/base/index.ts";
-import { SessionContext } from "../shell/session-context.tsx";
-import { runStore } from "../shell/state/hooks.ts";
+import { runStore } from "../state/hooks.ts";
+import { SessionContext } from "../state/session-context.tsx";
 import { commandsOnDashboard } from "./figures/dashboard-run.ts";
 import type { TopicCommands } from "./picture/contract.ts";
 import { ReadOnlyRun } from "./picture/page-topic.tsx";

@@ -1,6 +1,6 @@
 /** The top of a page: one sentence with the page's buttons, and the three cards for problem, response and result. */
 import { type ReactNode, useRef } from "react";
-import { type SpokenCard, useSpokenCards } from "../shell/announcer.tsx";
+import { type SpokenCard, useSpokenCards } from "./announcer.tsx";
 import "./story-cards.css";
 
 interface PageIntroProps {

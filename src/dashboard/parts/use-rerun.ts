@@ -3,9 +3,9 @@
 import { create } from "zustand";
 import { defaultsOf, overridesIn } from "#beam/world/parameter-defaults.ts";
 import type { Parameters } from "#beam/world/scenario.ts";
-import { useSession } from "../shell/session-context.tsx";
-import { runStore, useRun } from "../shell/state/hooks.ts";
-import { reopenWith } from "../shell/state/reopen-with.ts";
+import { runStore, useRun } from "../state/hooks.ts";
+import { reopenWith } from "../state/reopen-with.ts";
+import { useSession } from "../state/session-context.tsx";
 
 type Values = readonly (number | null)[];
 

@@ -1,9 +1,9 @@
 /** Stands in for the page while the link's run waits for a file, so that no figure of another run is taken for its own. */
 import type { ReactNode } from "react";
 import { Button } from "../parts/widgets/button.tsx";
-import { useSession } from "./session-context.tsx";
-import { uiStore } from "./state/hooks.ts";
-import { dismissNotice, type Notice } from "./state/ui-store.ts";
+import { uiStore } from "../state/hooks.ts";
+import { useSession } from "../state/session-context.tsx";
+import { dismissNotice, type Notice } from "../state/ui-store.ts";
 import "../parts/widgets/empty-state.css";
 
 export function AwaitedFile({ notice: { id, text, action } }: { readonly notice: Notice }): ReactNode {

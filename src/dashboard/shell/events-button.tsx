@@ -1,10 +1,10 @@
 /** Leads to the key events or the narration on the Events page. */
 
 import type { ReactNode } from "react";
-import { openEvents } from "./event-link.tsx";
+import { openEvents } from "../parts/event-link.tsx";
+import { partsOff } from "../state/display.ts";
+import { useUi } from "../state/hooks.ts";
 import { PopoverButton } from "./popover-button.tsx";
-import { partsOff } from "./state/display.ts";
-import { useUi } from "./state/hooks.ts";
 
 /** False where a link hides the navigation or locks the page. */
 export function useHasNavigation(): boolean {

@@ -1,10 +1,10 @@
 // @vitest-environment happy-dom
 import { fireEvent, render, screen } from "@testing-library/react";
 import { expect, test, vi } from "vitest";
+import { uiStore } from "../state/hooks.ts";
 import { Presenter } from "./frame-bar.tsx";
-import { uiStore } from "./state/hooks.ts";
 
-vi.mock("./session-context.tsx", () => ({ useSession: () => undefined }));
+vi.mock("../state/session-context.tsx", () => ({ useSession: () => undefined }));
 
 test.each([
   ["ignores it", () => undefined, "page"],

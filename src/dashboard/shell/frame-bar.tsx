@@ -3,10 +3,10 @@
 import { useEffect, useRef } from "react";
 import { IconButton } from "../parts/widgets/button.tsx";
 import { Icon } from "../parts/widgets/icon.tsx";
-import { useSession } from "./session-context.tsx";
-import { NOTHING_CARRIED } from "./state/carried.ts";
-import { WHOLE_PAGE } from "./state/display.ts";
-import { uiStore, useRun } from "./state/hooks.ts";
+import { NOTHING_CARRIED } from "../state/carried.ts";
+import { WHOLE_PAGE } from "../state/display.ts";
+import { uiStore, useRun } from "../state/hooks.ts";
+import { useSession } from "../state/session-context.tsx";
 import { TYPING } from "./use-shortcuts.ts";
 import "./frame-bar.css";
 

@@ -6,12 +6,12 @@
 
 import { type RefObject, useLayoutEffect, useRef, useState } from "react";
 import type { Outcome } from "#worker/assigns/views.ts";
+import { IncidentLine } from "../parts/incident-line.tsx";
+import { lazyComponent } from "../parts/loading/lazy-component.tsx";
 import { formatTime, unbroken } from "../parts/widgets/format.ts";
 import { Icon } from "../parts/widgets/icon.tsx";
-import { IncidentLine } from "./incident-line.tsx";
-import { lazyComponent } from "./loading/lazy-component.tsx";
-import { useCompare } from "./state/compare-store.ts";
-import { useAssigns, useRun, useUi } from "./state/hooks.ts";
+import { useCompare } from "../state/compare-store.ts";
+import { useAssigns, useRun, useUi } from "../state/hooks.ts";
 import "./headline.css";
 
 /** What fits on one line of a usual window. */
@@ -23,7 +23,7 @@ const PAUSED = "Paused: press Play to go on.";
 /** Play would close the ballot early. */
 const VOTING = "Paused while the class votes.";
 
-const ReplayButton = lazyComponent(async () => (await import("./replay-button.tsx")).ReplayButton);
+const ReplayButton = lazyComponent(async () => (await import("../parts/replay-button.tsx")).ReplayButton);
 
 /** The shell and the page area each render one. On the platform it stands below a page's tabs, as the other pages' own bars do. */
 export function Headline({ isInPage = false }: { readonly isInPage?: boolean }) {

@@ -1,17 +1,17 @@
 /** The help sheet: what this is, every shortcut from the one table, the switch that turns single keys off, and the theme. */
 import { useEffect, useId, useRef } from "react";
 import { hasOwnTeam } from "#catalog/folders.ts";
+import { MarkKey } from "../parts/mark-key.tsx";
 import { IconButton } from "../parts/widgets/button.tsx";
 import type { GlyphKind, GlyphState } from "../parts/widgets/glyph-shapes.ts";
 import { Icon } from "../parts/widgets/icon.tsx";
 import { StateGlyph } from "../parts/widgets/state-glyph.tsx";
 import { useCloseOnBack } from "../parts/widgets/use-close-on-back.ts";
+import { runStore, uiStore, useUi } from "../state/hooks.ts";
+import { PAGE_ENTRIES, PAGE_IDS, type PageId, pagesOf, pathOf } from "../state/navigation/index.ts";
+import type { ThemeChoice } from "../state/ui-store.ts";
 import { LICENCES } from "./licences.ts";
-import { MarkKey } from "./mark-key.tsx";
-import { PAGE_ENTRIES, PAGE_IDS, type PageId, pagesOf, pathOf } from "./navigation/index.ts";
 import { SHORTCUTS, type Shortcut } from "./shortcuts.ts";
-import { runStore, uiStore, useUi } from "./state/hooks.ts";
-import type { ThemeChoice } from "./state/ui-store.ts";
 import "./help-sheet.css";
 
 const close = () => uiStore.setState({ helpOpen: false });

@@ -5,11 +5,11 @@ import { inspectorFixture } from "#testing/testkit/assigns/inspector.ts";
 import { runFixture } from "#testing/testkit/assigns/run.ts";
 import { recordingClient, recordingSession } from "#testing/testkit/session-fixture.ts";
 import { NOT_LOADED } from "#worker/load-code.ts";
+import { countOpenRequest, createRunStore } from "../state/run-store.ts";
+import { createSession } from "../state/session.ts";
+import { createUiStore, select } from "../state/ui-store.ts";
 import { pressInspectorAction } from "./inspector-action.ts";
 import { shortcutFor } from "./shortcuts.ts";
-import { countOpenRequest, createRunStore } from "./state/run-store.ts";
-import { createSession } from "./state/session.ts";
-import { createUiStore, select } from "./state/ui-store.ts";
 
 test("the user is told when the inspector cannot be fetched", async () => {
   const { subject: client } = recordingClient({ mount: { ok: false, error: NOT_LOADED } });

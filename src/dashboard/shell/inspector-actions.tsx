@@ -1,10 +1,10 @@
 /** What can be done to the selection. A process shows Kill and what would resume it, and has its other actions in a menu. */
 import { type ReactNode, useRef, useState } from "react";
 import type { InspectorAction, InspectorAssigns } from "#worker/assigns/views.ts";
+import { lazyComponent } from "../parts/loading/lazy-component.tsx";
 import { Button } from "../parts/widgets/button.tsx";
 import { Icon } from "../parts/widgets/icon.tsx";
-import { lazyComponent } from "./loading/lazy-component.tsx";
-import { useSession } from "./session-context.tsx";
+import { useSession } from "../state/session-context.tsx";
 
 const Menu = lazyComponent(async () => (await import("../parts/aria/menu.tsx")).Menu, {
   subject: "The menu",

@@ -4,11 +4,11 @@ import type { InspectorAssigns, InspectorSection } from "#worker/assigns/views.t
 import { SequenceDiagram } from "../parts/sequence-diagram.tsx";
 import { useCloseOnBack } from "../parts/widgets/use-close-on-back.ts";
 import { PHONE, useMedia } from "../parts/widgets/use-media.ts";
+import { uiStore, useAssigns, useUi } from "../state/hooks.ts";
+import { useSession } from "../state/session-context.tsx";
+import { select, setParams } from "../state/ui-store.ts";
 import { Actions } from "./inspector-actions.tsx";
 import { Facts, keyed, Rows, Sections } from "./inspector-facts.tsx";
-import { useSession } from "./session-context.tsx";
-import { uiStore, useAssigns, useUi } from "./state/hooks.ts";
-import { select, setParams } from "./state/ui-store.ts";
 import { WhyChain } from "./why-chain.tsx";
 
 export function InspectorContent({ selection }: { readonly selection: string }) {

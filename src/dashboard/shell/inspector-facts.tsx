@@ -1,8 +1,8 @@
 /** The inspector's facts and lists. A reference to another entity links to it. */
 import type { ReactNode } from "react";
 import type { InspectorAssigns, InspectorSection } from "#worker/assigns/views.ts";
-import { uiStore } from "./state/hooks.ts";
-import { select } from "./state/ui-store.ts";
+import { uiStore } from "../state/hooks.ts";
+import { select } from "../state/ui-store.ts";
 
 export function Facts({ facts }: { readonly facts: InspectorAssigns["facts"] }) {
   if (facts.length === 0) return null;

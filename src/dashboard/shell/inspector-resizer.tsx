@@ -1,7 +1,7 @@
 /** The inspector's left edge: drag it, or focus it and use the arrow keys (a window splitter of the ARIA practices). */
 import type { KeyboardEvent, PointerEvent } from "react";
-import { uiStore, useUi } from "./state/hooks.ts";
-import { INSPECTOR_WIDTH, setInspectorWidth } from "./state/ui-store.ts";
+import { uiStore, useUi } from "../state/hooks.ts";
+import { INSPECTOR_WIDTH, setInspectorWidth } from "../state/ui-store.ts";
 
 const KEY_STEP_PX = 20;
 

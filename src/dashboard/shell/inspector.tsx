@@ -1,13 +1,13 @@
 /** The panel that describes the selection: its state, its actions and its causes. Closed while nothing is selected. */
 
+import { lazyComponent } from "../parts/loading/lazy-component.tsx";
 import { IconButton } from "../parts/widgets/button.tsx";
 import { Icon } from "../parts/widgets/icon.tsx";
 import { returnFocus } from "../parts/widgets/panel-focus.ts";
 import { NARROW, PHONE, useMedia } from "../parts/widgets/use-media.ts";
+import { uiStore, useUi } from "../state/hooks.ts";
+import { select } from "../state/ui-store.ts";
 import { InspectorResizer } from "./inspector-resizer.tsx";
-import { lazyComponent } from "./loading/lazy-component.tsx";
-import { uiStore, useUi } from "./state/hooks.ts";
-import { select } from "./state/ui-store.ts";
 import "./inspector.css";
 
 /** Fetched with the first selection. */

@@ -1,9 +1,9 @@
 /** The button that opens the list of invariants. It is only an icon until one of them fails. */
 import type { InvariantLight } from "#worker/assigns/views.ts";
+import { figureOf, LIGHT_ICONS, type Light, lightOf, summaryOf } from "../parts/invariant-state.ts";
 import { Icon } from "../parts/widgets/icon.tsx";
-import { figureOf, LIGHT_ICONS, type Light, lightOf, summaryOf } from "./invariant-state.ts";
+import { useRun } from "../state/hooks.ts";
 import { PopoverButton } from "./popover-button.tsx";
-import { useRun } from "./state/hooks.ts";
 import "./invariant-lights.css";
 
 export function InvariantLights() {

@@ -5,12 +5,12 @@ import { closeLabs } from "#course/labs/ui/close-labs.ts";
 import { runFixture } from "#testing/testkit/assigns/run.ts";
 import { recordingSession } from "#testing/testkit/session-fixture.ts";
 import { isLabRun } from "#worker/user-code.ts";
-import { SessionProvider } from "./session-context.tsx";
+import { runStore, uiStore } from "../state/hooks.ts";
+import { openLabs } from "../state/open-labs.ts";
+import { EMPTY_RUN } from "../state/run-store.ts";
+import { SessionProvider } from "../state/session-context.tsx";
+import { INITIAL_UI } from "../state/ui-store.ts";
 import { LabsSlot } from "./shell.tsx";
-import { runStore, uiStore } from "./state/hooks.ts";
-import { openLabs } from "./state/open-labs.ts";
-import { EMPTY_RUN } from "./state/run-store.ts";
-import { INITIAL_UI } from "./state/ui-store.ts";
 
 afterEach(() => {
   runStore.setState(EMPTY_RUN, true);

@@ -6,15 +6,15 @@
  */
 
 import type { NarrationLine as Line } from "#worker/assigns/views.ts";
+import { useHasSpokenCards } from "../parts/announcer.tsx";
+import { NO_EVENTS } from "../parts/event-link.tsx";
+import { lazyComponent } from "../parts/loading/lazy-component.tsx";
 import { formatTime, unbroken } from "../parts/widgets/format.ts";
 import { Icon } from "../parts/widgets/icon.tsx";
 import { PHONE, useMedia } from "../parts/widgets/use-media.ts";
-import { useHasSpokenCards } from "./announcer.tsx";
-import { NO_EVENTS } from "./event-link.tsx";
+import { useRun } from "../state/hooks.ts";
 import { EventsButton } from "./events-button.tsx";
-import { lazyComponent } from "./loading/lazy-component.tsx";
 import { PastNote } from "./past-note.tsx";
-import { useRun } from "./state/hooks.ts";
 import "./narration-line.css";
 
 const IMPORTANCE_MIN = 2;

@@ -3,11 +3,11 @@
 import { act, cleanup, fireEvent, render, screen, within } from "@testing-library/react";
 import { afterEach, expect, test } from "vitest";
 import { runFixture } from "#testing/testkit/assigns/run.ts";
+import { runStore, uiStore } from "../state/hooks.ts";
+import { EMPTY_RUN } from "../state/run-store.ts";
+import { INITIAL_UI } from "../state/ui-store.ts";
 import { Navigation } from "./navigation.tsx";
 import { PageTabs } from "./page-area.tsx";
-import { runStore, uiStore } from "./state/hooks.ts";
-import { EMPTY_RUN } from "./state/run-store.ts";
-import { INITIAL_UI } from "./state/ui-store.ts";
 
 afterEach(() => {
   cleanup();

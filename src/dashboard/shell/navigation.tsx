@@ -1,15 +1,15 @@
 /** The pages that apply to the open run: a column at the left, on a phone a bar at the bottom. */
 
 import type { ReactNode } from "react";
+import { prefetchPage } from "../parts/use-page.tsx";
 import { Icon } from "../parts/widgets/icon.tsx";
 import { PHONE, useMedia } from "../parts/widgets/use-media.ts";
-import { PAGE_ENTRIES } from "./navigation/index.ts";
-import type { NavigationPage } from "./navigation/navigation-pages.ts";
-import { prefetchPage } from "./navigation/use-page.tsx";
-import { useIsPlayground } from "./open-playground.ts";
+import { uiStore, useUi } from "../state/hooks.ts";
+import { PAGE_ENTRIES } from "../state/navigation/index.ts";
+import type { NavigationPage } from "../state/navigation/navigation-pages.ts";
+import { setPage } from "../state/ui-store.ts";
+import { useIsPlayground } from "../tools/opening/open-playground.ts";
 import { PopoverButton } from "./popover-button.tsx";
-import { uiStore, useUi } from "./state/hooks.ts";
-import { setPage } from "./state/ui-store.ts";
 import { useNavigation } from "./use-navigation.ts";
 import "./navigation.css";
 

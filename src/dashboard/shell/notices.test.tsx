@@ -2,9 +2,9 @@
 // @vitest-environment happy-dom
 import { act, cleanup, render } from "@testing-library/react";
 import { expect, onTestFinished, test, vi } from "vitest";
+import { uiStore } from "../state/hooks.ts";
+import { addNotice, withNotice } from "../state/ui-store.ts";
 import { Notices } from "./notices.tsx";
-import { uiStore } from "./state/hooks.ts";
-import { addNotice, withNotice } from "./state/ui-store.ts";
 
 test("the notice of work that fails goes away, and the failure is passed on", async () => {
   await expect(withNotice(uiStore, "Updating…", () => Promise.reject(new Error("no")))).rejects.toThrow("no");

@@ -2,9 +2,9 @@
 import { useEffect, useRef } from "react";
 import { Button, IconButton } from "../parts/widgets/button.tsx";
 import { Icon } from "../parts/widgets/icon.tsx";
-import { askAboutDelays } from "./state/delay-notices.ts";
-import { uiStore, useUi } from "./state/hooks.ts";
-import { dismissNotice, type Notice } from "./state/ui-store.ts";
+import { askAboutDelays } from "../state/delay-notices.ts";
+import { uiStore, useUi } from "../state/hooks.ts";
+import { dismissNotice, type Notice } from "../state/ui-store.ts";
 import "./notices.css";
 
 const INFO_SHOWN_MS = 6_000;

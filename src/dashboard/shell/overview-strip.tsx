@@ -1,10 +1,10 @@
 /** The timeline and the button for its key events. The timeline is fetched after the first frame, into a reserved box. */
 
 import type { ReactNode } from "react";
+import { lazyComponent } from "../parts/loading/lazy-component.tsx";
 import { Icon } from "../parts/widgets/icon.tsx";
+import { useAssigns } from "../state/hooks.ts";
 import { EventsButton } from "./events-button.tsx";
-import { lazyComponent } from "./loading/lazy-component.tsx";
-import { useAssigns } from "./state/hooks.ts";
 import "./overview-strip.css";
 
 const StripSlider = lazyComponent(async () => (await import("./strip-slider.tsx")).StripSlider, {

@@ -3,12 +3,12 @@
 
 import { act, cleanup, fireEvent, render, screen } from "@testing-library/react";
 import { afterEach, expect, test, vi } from "vitest";
+import { WHOLE_PAGE } from "../state/display.ts";
+import { runStore, uiStore } from "../state/hooks.ts";
+import { applyFrame, countOpenRequest } from "../state/run-store.ts";
+import { SessionProvider } from "../state/session-context.tsx";
+import type { UiState } from "../state/ui-store.ts";
 import { ReplayProgress } from "./page-area.tsx";
-import { SessionProvider } from "./session-context.tsx";
-import { WHOLE_PAGE } from "./state/display.ts";
-import { runStore, uiStore } from "./state/hooks.ts";
-import { applyFrame, countOpenRequest } from "./state/run-store.ts";
-import type { UiState } from "./state/ui-store.ts";
 
 afterEach(cleanup);
 

@@ -7,25 +7,21 @@
 
 import { type ReactNode, startTransition, useCallback, useLayoutEffect, useState } from "react";
 import type { AssignsByView } from "#worker/assigns/views.ts";
+import { ConnectionPanel } from "../parts/connection-panel.tsx";
+import { ErrorBoundary } from "../parts/error-boundary.tsx";
+import { ShowsOpenRun, TellsIncident } from "../parts/incident-line.tsx";
+import { lazyComponent } from "../parts/loading/lazy-component.tsx";
+import { LoadFailure } from "../parts/loading/load-failure.tsx";
+import { RunPace } from "../parts/run-pace.tsx";
+import { type AnyPage, prefetchPage, usePage } from "../parts/use-page.tsx";
 import { Button } from "../parts/widgets/button.tsx";
 import { formatTime } from "../parts/widgets/format.ts";
-import { AwaitedFile } from "./awaited-file.tsx";
-import { ConnectionPanel } from "./connection-panel.tsx";
-import { ErrorBoundary } from "./error-boundary.tsx";
-import { Headline } from "./headline.tsx";
-import { ShowsOpenRun, TellsIncident } from "./incident-line.tsx";
-import { lazyComponent } from "./loading/lazy-component.tsx";
-import { LoadFailure } from "./loading/load-failure.tsx";
-import { PAGE_ENTRIES, type PageId } from "./navigation/index.ts";
-import { type AnyPage, prefetchPage, usePage } from "./navigation/use-page.tsx";
-import { Notices } from "./notices.tsx";
-import { useIsPlayground } from "./open-playground.ts";
-import { RunPace } from "./run-pace.tsx";
-import { useSession } from "./session-context.tsx";
-import { beginDrawing } from "./state/drawing.ts";
-import { runStore, uiStore, useRun, useRunState, useUi } from "./state/hooks.ts";
-import { isSameRunAs } from "./state/run-store.ts";
-import type { Session } from "./state/session.ts";
+import { beginDrawing } from "../state/drawing.ts";
+import { runStore, uiStore, useRun, useRunState, useUi } from "../state/hooks.ts";
+import { PAGE_ENTRIES, type PageId } from "../state/navigation/index.ts";
+import { isSameRunAs } from "../state/run-store.ts";
+import type { Session } from "../state/session.ts";
+import { useSession } from "../state/session-context.tsx";
 import {
   addNotice,
   dismissNotice,
@@ -35,7 +31,11 @@ import {
   setParams,
   themeOf,
   type UiState,
-} from "./state/ui-store.ts";
+} from "../state/ui-store.ts";
+import { useIsPlayground } from "../tools/opening/open-playground.ts";
+import { AwaitedFile } from "./awaited-file.tsx";
+import { Headline } from "./headline.tsx";
+import { Notices } from "./notices.tsx";
 import { useNavigation, usePageOfLaterTab } from "./use-navigation.ts";
 import "../parts/widgets/empty-state.css";
 import "./page-tabs.css";

@@ -1,10 +1,10 @@
 /** The command palette, fetched when it is first opened. */
 
+import { lazyComponent } from "../parts/loading/lazy-component.tsx";
 import { useCloseOnBack } from "../parts/widgets/use-close-on-back.ts";
-import { lazyComponent } from "./loading/lazy-component.tsx";
+import { useUi } from "../state/hooks.ts";
 import { closePalette, firstText } from "./palette/open-palette.ts";
 import { usePaletteFrame } from "./palette/palette-frame.ts";
-import { useUi } from "./state/hooks.ts";
 
 const Palette = lazyComponent(async () => (await import("./palette/palette-dialog.tsx")).PaletteDialog, {
   subject: "The command palette",

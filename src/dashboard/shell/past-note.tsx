@@ -5,8 +5,8 @@
  */
 
 import { Icon } from "../parts/widgets/icon.tsx";
-import { useSession } from "./session-context.tsx";
-import { runStore, useAssigns } from "./state/hooks.ts";
+import { runStore, useAssigns } from "../state/hooks.ts";
+import { useSession } from "../state/session-context.tsx";
 import { pastWords, pastWordsShort } from "./strip-messages.ts";
 import "./past-note.css";
 

@@ -4,9 +4,9 @@
  */
 
 import { type KeyboardEvent, type ReactNode, useRef, useState } from "react";
-import { lazyComponent } from "./loading/lazy-component.tsx";
+import { lazyComponent } from "../parts/loading/lazy-component.tsx";
+import { uiStore, useRunState, useUi } from "../state/hooks.ts";
 import type { OverlayName } from "./menus/index.tsx";
-import { uiStore, useRunState, useUi } from "./state/hooks.ts";
 
 const Overlay = lazyComponent(async () => (await import("./menus/index.tsx")).Overlay, {
   subject: "The menu",

@@ -8,7 +8,7 @@
  */
 
 import type { TimelineAssigns } from "#worker/assigns/views.ts";
-import type { RunState } from "./state/run-store.ts";
+import type { RunState } from "../state/run-store.ts";
 
 export interface Frame {
   readonly atUs: number;

@@ -5,12 +5,12 @@ import { act, fireEvent, render, screen } from "@testing-library/react";
 import { afterEach, expect, test, vi } from "vitest";
 import { SECOND_US } from "#beam/base/index.ts";
 import { openLivePage } from "#testing/testkit/live-page.tsx";
+import { axisEndUs } from "../parts/strip/strip-axis.ts";
+import { runStore, uiStore } from "../state/hooks.ts";
+import { SessionProvider } from "../state/session-context.tsx";
+import { select, setPage } from "../state/ui-store.ts";
 import { pressInspectorAction } from "./inspector-action.ts";
 import { REST_MS } from "./scrubber.ts";
-import { SessionProvider } from "./session-context.tsx";
-import { runStore, uiStore } from "./state/hooks.ts";
-import { select, setPage } from "./state/ui-store.ts";
-import { axisEndUs } from "./strip-axis.ts";
 import { StripSlider } from "./strip-slider.tsx";
 
 afterEach(() => {

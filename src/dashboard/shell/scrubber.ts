@@ -9,10 +9,10 @@
  * - At most one request is under way.
  */
 
+import { isSameRunAs, liveAssigns, type RunState, type RunStore } from "../state/run-store.ts";
+import type { Session } from "../state/session.ts";
+import { addRunProblem, isLocked, type UiState, type UiStore } from "../state/ui-store.ts";
 import { type Frame, nearestFrame, ownerOf, RecordedFrames } from "./recorded-frames.ts";
-import { isSameRunAs, liveAssigns, type RunState, type RunStore } from "./state/run-store.ts";
-import type { Session } from "./state/session.ts";
-import { addRunProblem, isLocked, type UiState, type UiStore } from "./state/ui-store.ts";
 
 type Assigns = RunState["assigns"];
 

@@ -8,10 +8,10 @@ import { inspectorFixture } from "#testing/testkit/assigns/inspector.ts";
 import { runFixture } from "#testing/testkit/assigns/run.ts";
 import { recordingSession } from "#testing/testkit/session-fixture.ts";
 import type { RunAssigns } from "#worker/assigns/views.ts";
+import { runStore, uiStore } from "../state/hooks.ts";
+import { EMPTY_RUN } from "../state/run-store.ts";
+import { INITIAL_UI, select } from "../state/ui-store.ts";
 import { Shell } from "./shell.tsx";
-import { runStore, uiStore } from "./state/hooks.ts";
-import { EMPTY_RUN } from "./state/run-store.ts";
-import { INITIAL_UI, select } from "./state/ui-store.ts";
 
 // The page fetches them on demand; here they are loaded before the first test waits for one.
 await import("./menus/index.tsx");

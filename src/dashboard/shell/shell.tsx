@@ -12,27 +12,27 @@ import {
 } from "#catalog/course/screens.ts";
 import { FEATURE_PAGES } from "#catalog/generated/pages.ts";
 import { isLabRun } from "#worker/user-code.ts";
+import { Announcer } from "../parts/announcer.tsx";
 import { BreakSlot } from "../parts/faults/break-slot.tsx";
 import { GlossarySheet } from "../parts/glossary/glossary-sheet.tsx";
+import { lazyComponent } from "../parts/loading/lazy-component.tsx";
 import { takeFocus } from "../parts/widgets/panel-focus.ts";
+import { partsOff } from "../state/display.ts";
+import { uiStore, useRun, useUi } from "../state/hooks.ts";
+import type { Session } from "../state/session.ts";
+import { SessionProvider } from "../state/session-context.tsx";
+import { toggleConsole, type UiState } from "../state/ui-store.ts";
 import { CompareSlot } from "../tools/compare/compare-slot.tsx";
 import { MeasureSlot } from "../tools/measure/measure-slot.tsx";
-import { Announcer } from "./announcer.tsx";
+import { useIsPlayground } from "../tools/opening/open-playground.ts";
 import { Headline } from "./headline.tsx";
 import { Inspector } from "./inspector.tsx";
-import { lazyComponent } from "./loading/lazy-component.tsx";
 import { NarrationLine } from "./narration-line.tsx";
 import { Navigation } from "./navigation.tsx";
 import { Notices } from "./notices.tsx";
-import { useIsPlayground } from "./open-playground.ts";
 import { PageArea } from "./page-area.tsx";
 import { PaletteSheet } from "./palette-sheet.tsx";
 import { SavedSlot } from "./saved/saved-slot.tsx";
-import { SessionProvider } from "./session-context.tsx";
-import { partsOff } from "./state/display.ts";
-import { uiStore, useRun, useUi } from "./state/hooks.ts";
-import type { Session } from "./state/session.ts";
-import { toggleConsole, type UiState } from "./state/ui-store.ts";
 import { TopBar } from "./top-bar.tsx";
 import { TransportBar } from "./transport-bar.tsx";
 import { useShortcuts } from "./use-shortcuts.ts";
@@ -125,7 +125,7 @@ const Presenter = lazyComponent(async () => (await import("./frame-bar.tsx")).Pr
   subject: "The controls",
   place: "floating",
 });
-const Embed = lazyComponent(async () => (await import("../parts/figures/embed.tsx")).Embed, {
+const Embed = lazyComponent(async () => (await import("./embed.tsx")).Embed, {
   subject: "This figure",
 });
 

@@ -6,7 +6,7 @@ import { expect, onTestFinished, test, vi } from "vitest";
 import { cardText } from "#analysis/incident/card.ts";
 import { incidentCards } from "#analysis/incident/cards.ts";
 import { openLivePage } from "#testing/testkit/live-page.tsx";
-import { runStore } from "./state/hooks.ts";
+import { runStore } from "../state/hooks.ts";
 
 const textOf = (selector: string): string => document.querySelector(selector)?.textContent ?? "";
 

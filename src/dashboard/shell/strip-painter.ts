@@ -9,9 +9,9 @@
  *          ╰── main        other branches
  */
 import type { TimelineAssigns } from "#worker/assigns/views.ts";
-import { type Axis, densityOutline, ticksOf, xOf } from "./strip-axis.ts";
+import { type Axis, densityOutline, ticksOf, xOf } from "../parts/strip/strip-axis.ts";
+import { type DrawnMark, MARK_STYLES } from "../parts/strip/strip-marks.ts";
 import { type Lanes, laneY, STRIP } from "./strip-lanes.ts";
-import { type DrawnMark, MARK_STYLES } from "./strip-marks.ts";
 
 export interface StripPicture {
   /** Of the canvas, in CSS pixels. */

@@ -12,11 +12,11 @@
 import { SECOND_US } from "#beam/base/index.ts";
 import type { TimelineAssigns } from "#worker/assigns/views.ts";
 import { prefetchCode } from "#worker/load-code.ts";
+import { type Axis, axisEndUs, timeAt, xOf } from "../parts/strip/strip-axis.ts";
+import { type DrawnMark, layMarks, nearestMark } from "../parts/strip/strip-marks.ts";
 import { formatTime } from "../parts/widgets/format.ts";
-import type { RunStore } from "./state/run-store.ts";
-import { type Axis, axisEndUs, timeAt, xOf } from "./strip-axis.ts";
+import type { RunStore } from "../state/run-store.ts";
 import { type Lane, type Lanes, laneY, layLanes, STRIP } from "./strip-lanes.ts";
-import { type DrawnMark, layMarks, nearestMark } from "./strip-marks.ts";
 import { markWords, valueWords } from "./strip-messages.ts";
 import type { paintStrip } from "./strip-painter.ts";
 

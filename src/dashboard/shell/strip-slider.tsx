@@ -5,13 +5,13 @@
  * Invariant: React renders it only for a new branch or theme; per-frame updates bypass React (strip-scene.ts).
  */
 import { type KeyboardEvent, type PointerEvent, useEffect, useMemo, useRef } from "react";
+import { MarkKey } from "../parts/mark-key.tsx";
 import { PHONE, useMedia } from "../parts/widgets/use-media.ts";
-import { MarkKey } from "./mark-key.tsx";
+import { runStore, uiStore, useAssigns, useUi } from "../state/hooks.ts";
+import type { Session } from "../state/session.ts";
+import { useSession } from "../state/session-context.tsx";
+import { themeOf } from "../state/ui-store.ts";
 import { Scrubber } from "./scrubber.ts";
-import { useSession } from "./session-context.tsx";
-import { runStore, uiStore, useAssigns, useUi } from "./state/hooks.ts";
-import type { Session } from "./state/session.ts";
-import { themeOf } from "./state/ui-store.ts";
 import { createStripScene, type Place, type Probe, type StripScene } from "./strip-scene.ts";
 
 const LANES_MAX = 2;

@@ -5,10 +5,10 @@ import { afterEach, describe, expect, test } from "vitest";
 import { timelineFixture } from "#testing/testkit/assigns/timeline.ts";
 import { recordingSession } from "#testing/testkit/session-fixture.ts";
 import type { TimelineAssigns } from "#worker/assigns/views.ts";
+import { runStore } from "../state/hooks.ts";
+import { EMPTY_RUN } from "../state/run-store.ts";
+import { SessionProvider } from "../state/session-context.tsx";
 import { recordingWords } from "./menus/branch-panel.tsx";
-import { SessionProvider } from "./session-context.tsx";
-import { runStore } from "./state/hooks.ts";
-import { EMPTY_RUN } from "./state/run-store.ts";
 import { BranchMenu } from "./transport-bar.tsx";
 
 // The app loads this lazily; the tests preload it.

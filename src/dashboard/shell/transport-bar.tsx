@@ -5,16 +5,16 @@ import { IconButton } from "../parts/widgets/button.tsx";
 import { formatSpeed, formatTime } from "../parts/widgets/format.ts";
 import { Icon, type IconName } from "../parts/widgets/icon.tsx";
 import { PHONE, useMedia } from "../parts/widgets/use-media.ts";
+import { partsOff } from "../state/display.ts";
+import { runStore, useAssigns, useRun, useRunState, useUi } from "../state/hooks.ts";
+import { useSession } from "../state/session-context.tsx";
+import { SPEEDS } from "../state/url-state.ts";
 import { useHasNavigation } from "./events-button.tsx";
 import { InvariantLights } from "./invariant-lights.tsx";
 import { Moments, OverviewStrip } from "./overview-strip.tsx";
 import { PastNote } from "./past-note.tsx";
 import { PopoverButton } from "./popover-button.tsx";
-import { useSession } from "./session-context.tsx";
 import { STEP_US, togglePlay } from "./shortcuts.ts";
-import { partsOff } from "./state/display.ts";
-import { runStore, useAssigns, useRun, useRunState, useUi } from "./state/hooks.ts";
-import { SPEEDS } from "./state/url-state.ts";
 import "./transport-bar.css";
 
 /** A frame further from the target than this is no preview of it. */

@@ -1,7 +1,7 @@
 /** The pages of the open run. */
 import { isLabRun } from "#worker/user-code.ts";
-import { type NavigationPage, navigationOf } from "./navigation/navigation-pages.ts";
-import { useRun, useUi } from "./state/hooks.ts";
+import { useRun, useUi } from "../state/hooks.ts";
+import { type NavigationPage, navigationOf } from "../state/navigation/navigation-pages.ts";
 
 export function useNavigation(): readonly NavigationPage[] {
   const scenario = useRun((run) => run.scenario) ?? "";

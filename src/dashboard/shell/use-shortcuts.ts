@@ -9,10 +9,10 @@
  * - A held key waits for the answer to its last press: letting go of it stops the run at once.
  */
 import { useLayoutEffect } from "react";
-import { useSession } from "./session-context.tsx";
+import { runStore, uiStore } from "../state/hooks.ts";
+import { useSession } from "../state/session-context.tsx";
+import { isLocked } from "../state/ui-store.ts";
 import { type Shortcut, shortcutFor } from "./shortcuts.ts";
-import { runStore, uiStore } from "./state/hooks.ts";
-import { isLocked } from "./state/ui-store.ts";
 
 export function useShortcuts(): void {
   const session = useSession();

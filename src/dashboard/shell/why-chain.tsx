@@ -6,9 +6,9 @@ import { Button } from "../parts/widgets/button.tsx";
 import { unbroken } from "../parts/widgets/format.ts";
 import { sayWhy } from "../parts/widgets/why-messages.ts";
 import { WhyStory } from "../parts/widgets/why-story.tsx";
-import { useSession } from "./session-context.tsx";
-import { uiStore, useUi } from "./state/hooks.ts";
-import { select, setPage, setParams } from "./state/ui-store.ts";
+import { uiStore, useUi } from "../state/hooks.ts";
+import { useSession } from "../state/session-context.tsx";
+import { select, setPage, setParams } from "../state/ui-store.ts";
 
 interface WhyChainProps {
   readonly rows: WhyAssigns | null;

@@ -14,7 +14,7 @@
 /**
  * Data files are loaded up to a total size, the smallest first. For those in `priv/`, or whose name or folder is in a
  * string of the source, that is {@value ../../cli/elixir-project.ts#DATA_BYTES.named}, or
- * {@value ../../dashboard/tools/editor/dropped-checkout.ts#DATA_BYTES.named} on the dashboard. For others it is
+ * {@value ../../dashboard/state/dropped-checkout.ts#DATA_BYTES.named} on the dashboard. For others it is
  * {@value ../../cli/elixir-project.ts#DATA_BYTES.others}, and the dashboard loads none. The rest are listed, and reading
  * one is unsupported. If the source has no call that reads files, the dashboard loads no data file at all.
  *

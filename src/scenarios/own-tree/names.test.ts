@@ -2,6 +2,7 @@
 
 import { expect, test } from "vitest";
 import { Run } from "#analysis/run/run.ts";
+import { attachText } from "#api/node/resources.ts";
 import { inputsOfPlan } from "#api/run-setup.ts";
 import { INPUT_LIMITS } from "#beam/base/index.ts";
 import { writePlan } from "#beam/world/faults/plan-text.ts";
@@ -9,7 +10,6 @@ import { whyImpossible } from "#beam/world/impossible-action.ts";
 import { ALL_ACTIONS } from "#catalog/actions.ts";
 import { acceptPlan } from "#worker/check-plan.ts";
 import { faultFacade } from "#worker/fault-facade.ts";
-import { attachText } from "#worker/node/resources.ts";
 import { exportOf } from "#worker/run-export.ts";
 import { readTree } from "./model/read-tree.ts";
 import { TreeNames } from "./model/tree-names.ts";

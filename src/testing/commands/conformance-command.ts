@@ -1,8 +1,8 @@
 /** `conformance`: scenarios as JSON lines on standard input, traces as JSON lines on standard output. */
 
 import { once } from "node:events";
-import { readLines } from "#worker/node/files.ts";
-import { type CommandBody, fail, parseOptions } from "#worker/node/subcommand.ts";
+import { readLines } from "#api/node/files.ts";
+import { type CommandBody, fail, parseOptions } from "#api/node/subcommand.ts";
 import { type ConformanceScenario, runConformanceScenario } from "../conformance/index.ts";
 
 const USAGE = `usage: mabeam conformance < scenarios.jsonl

@@ -1,11 +1,11 @@
 /** `worker --benchmark`: the same campaign on local threads and through the server, in turns. */
 
+import type { NatsServer } from "#api/node/nats-options.ts";
 import type { Block, BlockReport } from "#cli/campaign/block.ts";
 import { employ } from "#cli/campaign/thread-pool.ts";
 import { handOut } from "#cli/nats/hand-out.ts";
 import { VERSION } from "#cli/nats/job.ts";
 import { startWorker } from "#cli/nats/take-jobs.ts";
-import type { NatsServer } from "#worker/node/nats-options.ts";
 import { measurePairs, timeMs } from "./measuring/pairs.ts";
 import { medianOf } from "./measuring/statistics.ts";
 

@@ -1,8 +1,8 @@
 /** `raft`: commands for a cluster of Raft servers as JSON lines on standard input, what can be observed as JSON lines on output. */
 
 import { once } from "node:events";
-import { readLines } from "#worker/node/files.ts";
-import { type CommandBody, fail, parseOptions } from "#worker/node/subcommand.ts";
+import { readLines } from "#api/node/files.ts";
+import { type CommandBody, fail, parseOptions } from "#api/node/subcommand.ts";
 import { ScriptRun } from "../raft-scripts/index.ts";
 
 const USAGE = `usage: mabeam raft < script.jsonl

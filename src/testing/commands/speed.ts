@@ -6,11 +6,11 @@
  */
 
 import type { Run } from "#analysis/run/run.ts";
+import { startProgress } from "#api/node/progress.ts";
+import { type CommandBody, fail, parseOptions } from "#api/node/subcommand.ts";
+import { tableNotesField } from "#api/node/table-text.ts";
 import { openPlan, planOf } from "#cli/run-plan.ts";
 import { runName } from "#cli/settings.ts";
-import { startProgress } from "#worker/node/progress.ts";
-import { type CommandBody, fail, parseOptions } from "#worker/node/subcommand.ts";
-import { tableNotesField } from "#worker/node/table-text.ts";
 import { measurePairs, timeMs } from "./measuring/pairs.ts";
 import { quartilesOf } from "./measuring/statistics.ts";
 

@@ -8,6 +8,18 @@ import { BUDGET_BYTES } from "#analysis/timeline/recorder.ts";
 import type { Target } from "#analysis/timeline/target.ts";
 import { Timeline } from "#analysis/timeline/timeline.ts";
 import { WANDER_KINDS, type WanderKind, type WanderReport, wander } from "#analysis/timeline/wander.ts";
+import { startProgress } from "#api/node/progress.ts";
+import { readResources } from "#api/node/resources.ts";
+import type { Configured } from "#api/node/run-options.ts";
+import {
+  type CommandBody,
+  durationOption,
+  fail,
+  noteUnused,
+  parseOptions,
+  wholeNumbers,
+} from "#api/node/subcommand.ts";
+import { openTemporaryFile } from "#api/node/temporary-file.ts";
 import { createPrng } from "#beam/base/index.ts";
 import { sum } from "#beam/numeric/index.ts";
 import type { InputRecord } from "#beam/world/input.ts";
@@ -16,18 +28,6 @@ import { findScenario } from "#catalog/scenarios.ts";
 import { isCodeFile, isProjectPath, scenarioOfFile } from "#cli/code-file.ts";
 import { configure, impliedScenario } from "#cli/settings.ts";
 import { DiskCache } from "#worker/checkpoint-cache/disk-cache.ts";
-import { startProgress } from "#worker/node/progress.ts";
-import { readResources } from "#worker/node/resources.ts";
-import type { Configured } from "#worker/node/run-options.ts";
-import {
-  type CommandBody,
-  durationOption,
-  fail,
-  noteUnused,
-  parseOptions,
-  wholeNumbers,
-} from "#worker/node/subcommand.ts";
-import { openTemporaryFile } from "#worker/node/temporary-file.ts";
 import { highestOf, medianOf, quantileOf } from "./measuring/statistics.ts";
 
 const USAGE = `usage: mabeam travel SCENARIO [options]

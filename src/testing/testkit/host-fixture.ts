@@ -1,8 +1,8 @@
 /** A test fixture: a run host on a manual clock and timer, and the page's end of its port. */
 
+import { readResource } from "#api/node/resources.ts";
 import type { RunAssigns, ViewName } from "#worker/assigns/views.ts";
 import { applyPatch } from "#worker/diff.ts";
-import { readResource } from "#worker/node/resources.ts";
 import type { FrameMessage, PortMessage, WorkerApi } from "#worker/protocol.ts";
 import type { HostOptions } from "#worker/ticker.ts";
 

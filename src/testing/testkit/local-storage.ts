@@ -1,8 +1,8 @@
 /** A stand-in for local storage that a test can fill, damage and break. */
 
 import { onTestFinished, vi } from "vitest";
-import { unreadableStore } from "#dashboard/shell/storage/stored-record.ts";
-import { unsavedStore } from "#dashboard/shell/storage/stored-text.ts";
+import { unreadableStore } from "#dashboard/state/storage/stored-record.ts";
+import { unsavedStore } from "#dashboard/state/storage/stored-text.ts";
 
 export interface FakeStorage {
   readonly texts: Record<string, string>;

@@ -1,6 +1,6 @@
 /** A mock session and a mock client that record their calls, for tests of the shell and of the session. */
 
-import type { Session } from "#dashboard/shell/state/session.ts";
+import type { Session } from "#dashboard/state/session.ts";
 import type { Client } from "#worker/client.ts";
 import type { Reply } from "#worker/protocol.ts";
 

@@ -8,7 +8,7 @@ import * as fc from "fast-check";
 import { afterAll, afterEach, expect, vi } from "vitest";
 import { accumulateIn } from "#ml/boosting/index.ts";
 import { computeIn } from "#ml/learning/index.ts";
-import { computeInSimd } from "#worker/simd/compute-in-simd.ts";
+import { computeInSimd } from "#ml/simd/index.ts";
 
 const PINNED_SEED = 20_261_123;
 
@@ -31,7 +31,7 @@ afterAll(() => vi.dynamicImportSettled());
 
 // Runs train with SIMD, as they do in the product. The plain arithmetic is its reference, and keeps its own tests.
 const testFile = relative(".", expect.getState().testPath ?? "").replaceAll("\\", "/");
-if (/^src\/(ml\/(learning|boosting)|worker\/simd)\//.test(testFile)) {
+if (/^src\/ml\/(learning|boosting|simd)\//.test(testFile)) {
   computeIn();
   accumulateIn();
 } else await computeInSimd();

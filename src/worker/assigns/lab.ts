@@ -1,6 +1,6 @@
 /** The data of a lab's history page: what the lab has observed on each node, what the solution has sent and printed, the faults, and the violation. */
 
-import type { LabPrint } from "../labs/model/results.ts";
+import type { LabPrint } from "#analysis/labs/results.ts";
 
 export interface LabLane {
   readonly node: string;

@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
+import { attachText, readResources } from "#api/node/resources.ts";
 import { INPUT_LIMITS } from "#beam/base/index.ts";
 import { journalOf, parseJournal } from "#beam/world/journal.ts";
 import { World } from "#beam/world/world.ts";
 import { ALL_ACTIONS } from "#catalog/actions.ts";
 import { optionsFor } from "#testing/testkit/sim/open-run.ts";
-import { attachText, readResources } from "../node/resources.ts";
 import { attachmentOf } from "./reference.ts";
 
 function journalWith(text: string) {

@@ -1,4 +1,4 @@
-/** The users' files of this tab, by content. They are in memory; `dashboard/shell/saved` keeps them over a reload. */
+/** The users' files of this tab, by content. They are in memory; `dashboard/state/saved` keeps them over a reload. */
 
 import { contentHashOf } from "#beam/world/attachments.ts";
 import type { Attachment } from "./reference.ts";

@@ -1,7 +1,7 @@
 // Several tabs on one origin, with stand-ins for its locks and files. `e2e/storage/checkpoints.spec.ts` uses the real ones.
 
 import { afterEach, expect, test, vi } from "vitest";
-import { freeSpaceWith, writeText } from "#dashboard/shell/storage/stored-text.ts";
+import { freeSpaceWith, writeText } from "#dashboard/state/storage/stored-text.ts";
 import { fakeStorage } from "#testing/testkit/local-storage.ts";
 import { CACHE_BYTES_MAX } from "./cache-file.ts";
 import { OpfsFile } from "./opfs-file.ts";

@@ -1,6 +1,7 @@
 /** Reads a lab file and checks a solution. Each request gets a new sandbox, so no solution can alter the next one's engine. */
 
 import type { Remote } from "comlink";
+import type { LabInfo, LabProgress, LabResult } from "#analysis/labs/results.ts";
 import { err } from "#beam/base/index.ts";
 import { attach } from "../attachments/attach.ts";
 import { reasonOf } from "../load-code.ts";
@@ -11,7 +12,6 @@ import { Sandbox } from "../sandbox/sandbox.ts";
 import { CODE_PARAMETER, type UserCode } from "../user-code.ts";
 import { LAB_PARAMETER } from "./lab-files.ts";
 import type { LabApi } from "./lab-protocol.ts";
-import type { LabInfo, LabProgress, LabResult } from "./model/results.ts";
 
 export interface LabFiles {
   readonly lab: UserCode;

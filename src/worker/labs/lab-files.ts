@@ -1,12 +1,12 @@
 /** The two files of a lab's run: the solution is the file parameter `code`, and the lab the file parameter `lab`. */
 
+import type { LabFailure } from "#analysis/labs/results.ts";
 import { isReference } from "#beam/world/attachments.ts";
 import type { Journal } from "#beam/world/journal.ts";
 import { leaveOutIgnoredFiles } from "#beam/world/private-files.ts";
 import type { Parameters } from "#beam/world/scenario.ts";
 import { attachmentOf } from "../attachments/reference.ts";
 import { CODE_PARAMETER, type UserCode } from "../user-code.ts";
-import type { LabFailure } from "./model/results.ts";
 
 export const LAB_PARAMETER = "lab";
 

@@ -1,8 +1,8 @@
 /** What the page and a sandbox of the role "lab" say to each other. The sandbox answers one request. */
 
 import * as v from "valibot";
+import type { LabInfo, LabResult } from "#analysis/labs/results.ts";
 import type { Reply } from "../protocol.ts";
-import type { LabInfo, LabResult } from "./model/results.ts";
 
 export interface LabApi {
   describe(): Reply<LabInfo>;

@@ -1,7 +1,7 @@
 /** The code that the user has agreed to run, by content. The latest files are remembered for this tab, so a reload does not ask again. */
 
 import { contentHashOf } from "#beam/world/attachments.ts";
-import { EXAMPLE_REFERENCES } from "../examples/references.ts";
+import { EXAMPLE_REFERENCES } from "#catalog/examples/references.ts";
 import { isPublishedHash } from "../published.ts";
 
 const KEY = "mabeam.code.approved";

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { Run } from "#analysis/run/run.ts";
-import { LANDING_RUN } from "#dashboard/shell/state/session-address.ts";
+import { LANDING_RUN } from "#dashboard/state/session-address.ts";
 import { compareForecasts } from "#testing/testkit/sim/compare-forecasts.ts";
 import { optionsFor } from "#testing/testkit/sim/open-run.ts";
 

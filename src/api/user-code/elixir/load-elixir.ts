@@ -16,6 +16,7 @@
  * @reference api Voting policy in Elixir
  */
 
+import type { Solver } from "#analysis/labs/lab.ts";
 import type { Scenario } from "#beam/world/scenario.ts";
 import {
   type Ballot,
@@ -53,7 +54,6 @@ import {
 import { adaptScenario, MAX_LEARNING_RATE } from "#mabeam/platform/index.ts";
 import { TRAINING_VARIABLES } from "#mabeam/tuning/model/index.ts";
 import { describeLeftOutFiles } from "#worker/attachments/left-out-files.ts";
-import type { Solver } from "#worker/labs/model/lab.ts";
 import { loadConsole } from "#worker/load-console.ts";
 import {
   isSessionFile,

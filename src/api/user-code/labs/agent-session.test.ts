@@ -1,10 +1,10 @@
 /** A lab with an `agent`: what its solutions can and cannot do. The traders lab has its own tests, like every built-in lab. */
 
 import { describe, expect, it } from "vitest";
+import { runDrawn } from "#analysis/labs/check.ts";
+import { drawEpisodes } from "#analysis/labs/episodes.ts";
+import { stageOf } from "#analysis/labs/lab.ts";
 import { LABS } from "#catalog/labs.ts";
-import { runDrawn } from "#worker/labs/model/check.ts";
-import { drawEpisodes } from "#worker/labs/model/episodes.ts";
-import { stageOf } from "#worker/labs/model/lab.ts";
 import { loadLab, loadSolution } from "./load-lab.ts";
 import { labFileOf } from "./testkit/solutions.ts";
 

@@ -5,14 +5,9 @@
  * Invariant: a solution's callback affects other processes only by messages to agents, so it cannot stop or change the lab's agent.
  */
 
-import { ensure, memoizeByObject } from "#beam/base/index.ts";
-import { type Context, isTagged, Ref, type Term } from "#beam/kernel/index.ts";
-import type { Scenario } from "#beam/world/scenario.ts";
-import { AGENT_STATES } from "#mabeam/agents/core/index.ts";
-import { AGENT_REPLICAS, adaptScenario, agentName, LAST_STAGE } from "#mabeam/platform/index.ts";
-import { recordLabMessage } from "#worker/labs/model/agent-messages.ts";
-import { checkersOf } from "#worker/labs/model/checkers.ts";
-import { messagesOf, report } from "#worker/labs/model/events.ts";
+import { recordLabMessage } from "#analysis/labs/agent-messages.ts";
+import { checkersOf } from "#analysis/labs/checkers.ts";
+import { messagesOf, report } from "#analysis/labs/events.ts";
 import {
   type Conversions,
   type Lab,
@@ -20,9 +15,14 @@ import {
   type LabSession,
   type Stage,
   stageOf,
-} from "#worker/labs/model/lab.ts";
-import { fromSolution, labProcessOf } from "#worker/labs/model/lab-process.ts";
-import { failOnError } from "#worker/labs/model/processes.ts";
+} from "#analysis/labs/lab.ts";
+import { fromSolution, labProcessOf } from "#analysis/labs/lab-process.ts";
+import { failOnError } from "#analysis/labs/processes.ts";
+import { ensure, memoizeByObject } from "#beam/base/index.ts";
+import { type Context, isTagged, Ref, type Term } from "#beam/kernel/index.ts";
+import type { Scenario } from "#beam/world/scenario.ts";
+import { AGENT_STATES } from "#mabeam/agents/core/index.ts";
+import { AGENT_REPLICAS, adaptScenario, agentName, LAST_STAGE } from "#mabeam/platform/index.ts";
 import { sendToAgent, sendToSelf } from "../../agents.ts";
 import { readParameter } from "../../configuration.ts";
 import { defineFeature } from "../../define-feature.ts";

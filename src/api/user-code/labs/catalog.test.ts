@@ -4,8 +4,8 @@
  */
 
 import { describe, expect, it } from "vitest";
+import { runSeed } from "#analysis/labs/check.ts";
 import { labIdIn } from "#worker/labs/lab-files.ts";
-import { runSeed } from "#worker/labs/model/check.ts";
 import { loadLab, loadSolution } from "./load-lab.ts";
 import { failedCheck } from "./testkit/small-lab.ts";
 import {

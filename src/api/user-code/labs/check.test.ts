@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import { checkSteps, runDrawn, runSeed } from "#worker/labs/model/check.ts";
+import { checkSteps, runDrawn, runSeed } from "#analysis/labs/check.ts";
 import type { UserCode } from "#worker/user-code.ts";
 import { loadLab, loadSolution } from "./load-lab.ts";
 import { openFailure, replayOf } from "./testkit/replay.ts";

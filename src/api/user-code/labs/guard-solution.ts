@@ -1,7 +1,7 @@
 /** Looks at what a solution's callbacks return, so that a wrong result is reported at its line and not where it does harm. */
 
+import { noteBadReturn } from "#analysis/labs/bad-returns.ts";
 import { type Blocking, type Context, isBlocking, type Module } from "#beam/kernel/index.ts";
-import { noteBadReturn } from "#worker/labs/model/bad-returns.ts";
 import type { Guard } from "../guard.ts";
 import { findNonPlain } from "../plain-data.ts";
 

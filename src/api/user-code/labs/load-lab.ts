@@ -4,14 +4,14 @@
  * Both run with the rights of the calling thread. In the page, only the sandbox may import this module.
  */
 
+import type { Lab, LabSession, Solver } from "#analysis/labs/lab.ts";
+import { notePrint } from "#analysis/labs/prints.ts";
+import type { LabInfo } from "#analysis/labs/results.ts";
+import { sessionOf } from "#analysis/labs/session.ts";
 import type { Term } from "#beam/kernel/index.ts";
 import type { ProjectFile } from "#elixir/project/bundle.ts";
 import { isElixirFile } from "#elixir/project/files.ts";
 import { ownTeamOf, recordPrinted } from "#mabeam/platform/index.ts";
-import type { Lab, LabSession, Solver } from "#worker/labs/model/lab.ts";
-import { notePrint } from "#worker/labs/model/prints.ts";
-import type { LabInfo } from "#worker/labs/model/results.ts";
-import { sessionOf } from "#worker/labs/model/session.ts";
 import type { UserCode } from "#worker/user-code.ts";
 import type { Solution } from "../../define-lab.ts";
 import { CodeError } from "../code-error.ts";

@@ -1,7 +1,7 @@
 /** What a solution can reach. `cli/labs/tampering.long.test.ts` has the cases that need frozen built-in objects. */
 
 import { describe, expect, it } from "vitest";
-import { runDrawn } from "#worker/labs/model/check.ts";
+import { runDrawn } from "#analysis/labs/check.ts";
 import { loadLab, loadSolution } from "./load-lab.ts";
 import { echoLab, edited, elixirEcho, typescriptEcho, verdictOf } from "./testkit/small-lab.ts";
 

@@ -4,8 +4,8 @@
  */
 
 import { describe, expect, it } from "vitest";
+import { INTERFACE, RUNS } from "#analysis/labs/lab.ts";
 import { testSeeds } from "#testing/testkit/seeds.ts";
-import { INTERFACE, RUNS } from "#worker/labs/model/lab.ts";
 import { loadLab, loadSolution } from "./load-lab.ts";
 import { checkSolution, failedCheck } from "./testkit/small-lab.ts";
 import {

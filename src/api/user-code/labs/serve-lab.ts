@@ -1,9 +1,9 @@
 /** The sandbox's role "lab": describes a lab file, or checks a solution against it. */
 
 import { expose } from "comlink";
+import { checkSteps } from "#analysis/labs/check.ts";
 import { ensure, ok } from "#beam/base/index.ts";
 import type { LabApi } from "#worker/labs/lab-protocol.ts";
-import { checkSteps } from "#worker/labs/model/check.ts";
 import { progressReporter } from "#worker/remote-worker.ts";
 import type { UserCode } from "#worker/user-code.ts";
 import { isLabFile } from "#worker/user-code.ts";

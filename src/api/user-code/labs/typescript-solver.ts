@@ -1,5 +1,7 @@
 /** A solution in TypeScript, as a lab runs it. */
 
+import { type Conversions, RUNS, type Solver } from "#analysis/labs/lab.ts";
+import { fail } from "#analysis/labs/lab-process.ts";
 import {
   type Blocking,
   type Context,
@@ -10,8 +12,6 @@ import {
   type Term,
 } from "#beam/kernel/index.ts";
 import { OTP_MODULES } from "#beam/otp/index.ts";
-import { type Conversions, RUNS, type Solver } from "#worker/labs/model/lab.ts";
-import { fail } from "#worker/labs/model/lab-process.ts";
 import type { Solution } from "../../define-lab.ts";
 import { CodeError } from "../code-error.ts";
 import { mapCallbacks } from "../modules.ts";

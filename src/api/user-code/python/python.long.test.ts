@@ -4,7 +4,7 @@ import { afterAll, beforeAll, describe, expect, it, type MockInstance, vi } from
 import { Run } from "#analysis/run/run.ts";
 import { resolveParameters } from "#beam/world/scenario.ts";
 import { sharedInterpreter } from "#testing/testkit/python.ts";
-import { readResources } from "#worker/node/resources.ts";
+import { readResources } from "../../node/resources.ts";
 import { loadPython } from "./load-python.ts";
 import type { Interpreter } from "./protocol.ts";
 

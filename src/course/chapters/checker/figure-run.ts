@@ -2,6 +2,7 @@
 
 import type { Run } from "#analysis/run/run.ts";
 import type { RunFacts } from "#analysis/run/run-facts.ts";
+import { readResource } from "#api/node/resources.ts";
 import { ensure } from "#beam/base/index.ts";
 import { accepted } from "#dashboard/parts/figures/connection.ts";
 import {
@@ -12,11 +13,10 @@ import {
 } from "#dashboard/parts/figures/effects.ts";
 import { type FigureOptions, type FigureSpec, figureSpec } from "#dashboard/parts/figures/spec.ts";
 import type { TopicInput, TopicParts } from "#dashboard/parts/picture/contract.ts";
-import { loadTopic } from "#dashboard/shell/navigation/use-page.tsx";
+import { loadTopic } from "#dashboard/parts/use-page.tsx";
 import type { RunAssigns } from "#worker/assigns/views.ts";
 import { Driver } from "#worker/driver.ts";
 import { inputFacts } from "#worker/input-facts.ts";
-import { readResource } from "#worker/node/resources.ts";
 import { openSpec } from "#worker/open-spec.ts";
 import { codeIn } from "#worker/user-code.ts";
 import { createView, loadView } from "#worker/views/index.ts";

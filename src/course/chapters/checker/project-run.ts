@@ -1,6 +1,7 @@
 /** Does for a figure of a user's code what the page's sandboxes do: loads its scenario, and diagnoses a project for the page that shows that. */
 
 import type { Run } from "#analysis/run/run.ts";
+import { readResource } from "#api/node/resources.ts";
 import { checkCode } from "#api/user-code/check.ts";
 import { createDiagnosisHost } from "#api/user-code/elixir/diagnosis-host.ts";
 import { scenarioOfElixir } from "#api/user-code/elixir/load-elixir.ts";
@@ -13,7 +14,6 @@ import { isElixirFile } from "#elixir/project/files.ts";
 import { storedBytes } from "#worker/attachments/store.ts";
 import { answerOf, diagnosisOf } from "#worker/diagnosis/client.ts";
 import { projectIn } from "#worker/diagnosis/projects.ts";
-import { readResource } from "#worker/node/resources.ts";
 import { openSpec } from "#worker/open-spec.ts";
 import { isProjectScenario } from "#worker/user-code.ts";
 

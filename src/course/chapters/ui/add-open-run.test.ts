@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
 import { expect, test, vi } from "vitest";
-import { runStore, uiStore } from "#dashboard/shell/state/hooks.ts";
+import { runStore, uiStore } from "#dashboard/state/hooks.ts";
 import { addOpenRun } from "./add-open-run.ts";
 import { addToMyChapter } from "./my-chapter.ts";
 

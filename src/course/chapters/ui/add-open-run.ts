@@ -2,14 +2,14 @@
 
 import { listSettings } from "#dashboard/parts/figures/links.ts";
 import { linkWithFiles } from "#dashboard/shell/menus/copy-link.ts";
-import { PAGE_ENTRIES } from "#dashboard/shell/navigation/index.ts";
-import { NOTHING_CARRIED } from "#dashboard/shell/state/carried.ts";
-import { WHOLE_PAGE } from "#dashboard/shell/state/display.ts";
-import { runStore, uiStore } from "#dashboard/shell/state/hooks.ts";
-import type { Session } from "#dashboard/shell/state/session.ts";
-import { CATALOG_IDS, resolveLink } from "#dashboard/shell/state/session-address.ts";
-import { addNotice } from "#dashboard/shell/state/ui-store.ts";
-import { writeAddress } from "#dashboard/shell/state/url-state.ts";
+import { NOTHING_CARRIED } from "#dashboard/state/carried.ts";
+import { WHOLE_PAGE } from "#dashboard/state/display.ts";
+import { runStore, uiStore } from "#dashboard/state/hooks.ts";
+import { PAGE_ENTRIES } from "#dashboard/state/navigation/index.ts";
+import type { Session } from "#dashboard/state/session.ts";
+import { CATALOG_IDS, resolveLink } from "#dashboard/state/session-address.ts";
+import { addNotice } from "#dashboard/state/ui-store.ts";
+import { writeAddress } from "#dashboard/state/url-state.ts";
 import { migrateStoredTalk } from "./migrate-talks.ts";
 import { addToMyChapter } from "./my-chapter.ts";
 

@@ -2,12 +2,12 @@
 
 import type { ReactNode } from "react";
 import { useStore } from "zustand";
+import type { StageResult } from "#analysis/labs/results.ts";
 import { pluralize } from "#beam/base/index.ts";
 import { LABS } from "#catalog/labs.ts";
 import { Icon } from "#dashboard/parts/widgets/icon.tsx";
-import { keptStore, progressOf, recordOf } from "#dashboard/shell/saved/lab-storage.ts";
-import { writeLabPlace } from "#dashboard/shell/state/lab-place.ts";
-import type { StageResult } from "#worker/labs/model/results.ts";
+import { writeLabPlace } from "#dashboard/state/lab-place.ts";
+import { keptStore, progressOf, recordOf } from "#dashboard/state/saved/lab-storage.ts";
 import type { LabBlock, ReadingBlock } from "../model/chapter.ts";
 import { FULL_MARKS } from "./chapter-progress.ts";
 import { unknownName } from "./figure-options.ts";

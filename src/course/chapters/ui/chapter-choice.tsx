@@ -3,7 +3,7 @@
 import { type ReactNode, useEffect } from "react";
 import { useStore } from "zustand";
 import { Button } from "#dashboard/parts/widgets/button.tsx";
-import { openCourse } from "#dashboard/shell/state/open-course.ts";
+import { openCourse } from "#dashboard/state/open-course.ts";
 import { assembleCourse } from "./chapter-library.ts";
 import { useChapters } from "./course-chapters.ts";
 import { migrateStoredTalk } from "./migrate-talks.ts";

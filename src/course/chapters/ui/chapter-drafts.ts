@@ -7,12 +7,12 @@
 
 import { createStore, type StoreApi } from "zustand/vanilla";
 import type { ChapterFile } from "#analysis/chapter-file.ts";
-import { askBeforeLeaving, tabId } from "#dashboard/shell/saved/tab.ts";
-import { uiStore } from "#dashboard/shell/state/hooks.ts";
-import { openCourse } from "#dashboard/shell/state/open-course.ts";
-import { addNotice } from "#dashboard/shell/state/ui-store.ts";
-import { fieldsOf, isText, type StoredRecord, storedRecord } from "#dashboard/shell/storage/stored-record.ts";
-import { followOtherTabs, keysWith } from "#dashboard/shell/storage/stored-text.ts";
+import { uiStore } from "#dashboard/state/hooks.ts";
+import { openCourse } from "#dashboard/state/open-course.ts";
+import { askBeforeLeaving, tabId } from "#dashboard/state/saved/tab.ts";
+import { fieldsOf, isText, type StoredRecord, storedRecord } from "#dashboard/state/storage/stored-record.ts";
+import { followOtherTabs, keysWith } from "#dashboard/state/storage/stored-text.ts";
+import { addNotice } from "#dashboard/state/ui-store.ts";
 import { mergeEdits } from "../model/edit-chapter.ts";
 import { chapterIdOf, readOwnChapter } from "../model/own-course.ts";
 import { findAddedChapter, setAddedChapter } from "./chapter-library.ts";

@@ -2,10 +2,10 @@
 
 import { type ReactNode, useDeferredValue, useEffect, useMemo, useRef, useState } from "react";
 import type { ChapterFile } from "#analysis/chapter-file.ts";
+import { saveFile } from "#dashboard/parts/save-file.ts";
 import { Button, IconButton } from "#dashboard/parts/widgets/button.tsx";
 import { Icon } from "#dashboard/parts/widgets/icon.tsx";
-import { saveFile } from "#dashboard/shell/save-file.ts";
-import { openCourse } from "#dashboard/shell/state/open-course.ts";
+import { openCourse } from "#dashboard/state/open-course.ts";
 import { listFigurePassages, removeFigure, swapFigures } from "../model/edit-chapter.ts";
 import { readOwnChapter } from "../model/own-course.ts";
 import { whyUnreadable } from "../model/read-chapter.ts";

@@ -3,7 +3,7 @@
 import { readFileSync } from "node:fs";
 import { afterEach, expect, test, vi } from "vitest";
 import { CHAPTERS } from "#catalog/chapters.ts";
-import { uiStore } from "#dashboard/shell/state/hooks.ts";
+import { uiStore } from "#dashboard/state/hooks.ts";
 import { figuresOf } from "../model/contents.ts";
 import { readOwnChapter } from "../model/own-course.ts";
 import { takeChapterFiles, takeCodeOfChapters } from "./chapter-files.tsx";

@@ -3,8 +3,8 @@
 import { type ChapterFile, LIST_FILE } from "#analysis/chapter-file.ts";
 import { ensure, err, ok, type Result } from "#beam/base/index.ts";
 import { CHAPTERS } from "#catalog/chapters.ts";
-import { noteDeliberateSave } from "#dashboard/shell/storage/persistence.ts";
-import { followOtherTabs, retryUnsaved } from "#dashboard/shell/storage/stored-text.ts";
+import { noteDeliberateSave } from "#dashboard/state/storage/persistence.ts";
+import { followOtherTabs, retryUnsaved } from "#dashboard/state/storage/stored-text.ts";
 import { detachCode } from "../model/attached-code.ts";
 import { entryOf } from "../model/contents.ts";
 import { splitHeader } from "../model/header.ts";

@@ -2,10 +2,10 @@
 
 import { deflateSync, inflateSync, strFromU8, strToU8 } from "fflate";
 import { CHAPTER_BYTES_MAX, type ChapterFile, LIST_FILE } from "#analysis/chapter-file.ts";
-import { fromBase64Url, toBase64Url } from "#dashboard/shell/state/base64url.ts";
-import { type CoursePlace, staticAddressOf, writeCoursePlace } from "#dashboard/shell/state/course-place.ts";
-import { uiStore } from "#dashboard/shell/state/hooks.ts";
-import { fieldsOf, isText } from "#dashboard/shell/storage/stored-record.ts";
+import { fromBase64Url, toBase64Url } from "#dashboard/state/base64url.ts";
+import { type CoursePlace, staticAddressOf, writeCoursePlace } from "#dashboard/state/course-place.ts";
+import { uiStore } from "#dashboard/state/hooks.ts";
+import { fieldsOf, isText } from "#dashboard/state/storage/stored-record.ts";
 import { withoutHiddenCode } from "../model/attached-code.ts";
 import { readChapterView, writeEmbedSection } from "../model/chapter-views.ts";
 import { entryOf } from "../model/contents.ts";

@@ -1,7 +1,7 @@
 /** The notice about the last change of an added chapter. A chapter has at most one, so an old Undo cannot overwrite newer work. */
 
-import { uiStore } from "#dashboard/shell/state/hooks.ts";
-import { addNotice, type NoticeAction } from "#dashboard/shell/state/ui-store.ts";
+import { uiStore } from "#dashboard/state/hooks.ts";
+import { addNotice, type NoticeAction } from "#dashboard/state/ui-store.ts";
 
 /** The text of each chapter's notice, by the chapter's id. */
 const shown = new Map<string, string>();

@@ -2,9 +2,9 @@
 
 import { type ReactNode, useEffect, useMemo, useRef } from "react";
 import { Button } from "#dashboard/parts/widgets/button.tsx";
-import type { CoursePlace } from "#dashboard/shell/state/course-place.ts";
-import { openCourse } from "#dashboard/shell/state/open-course.ts";
-import { useLinkRefusal } from "#dashboard/shell/state/use-link-refusal.ts";
+import type { CoursePlace } from "#dashboard/state/course-place.ts";
+import { openCourse } from "#dashboard/state/open-course.ts";
+import { useLinkRefusal } from "#dashboard/state/use-link-refusal.ts";
 import { chapterIdOf, readOwnChapter } from "../model/own-course.ts";
 import { writePublicText } from "../model/public-text.ts";
 import { addChapter, OpenChapterButton } from "./chapter-files.tsx";

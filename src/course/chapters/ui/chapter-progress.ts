@@ -3,7 +3,7 @@
 import { useStore } from "zustand";
 import { createStore, type StoreApi } from "zustand/vanilla";
 import type { ChapterEntry } from "#catalog/chapter-entry.ts";
-import { keptStore, progressOf } from "#dashboard/shell/saved/lab-storage.ts";
+import { keptStore, progressOf } from "#dashboard/state/saved/lab-storage.ts";
 import {
   fieldsOf,
   isObject,
@@ -11,7 +11,7 @@ import {
   storedRecord,
   validEntries,
   validItems,
-} from "#dashboard/shell/storage/stored-record.ts";
+} from "#dashboard/state/storage/stored-record.ts";
 import { type ChapterProgress, NOT_BEGUN, type Standing, standingIn } from "../model/progress.ts";
 import { SITE_FOLDER } from "./course-chapters.ts";
 

@@ -12,11 +12,11 @@ import {
 } from "react";
 import { useStore } from "zustand";
 import { createStore } from "zustand/vanilla";
+import { ErrorBoundary } from "#dashboard/parts/error-boundary.tsx";
 import { OnSlide, Presses, useCue, useHold } from "#dashboard/parts/figures/clicker.ts";
+import { lazyComponent } from "#dashboard/parts/loading/lazy-component.tsx";
 import { Button } from "#dashboard/parts/widgets/button.tsx";
-import { ErrorBoundary } from "#dashboard/shell/error-boundary.tsx";
-import { lazyComponent } from "#dashboard/shell/loading/lazy-component.tsx";
-import { openPlayground } from "#dashboard/shell/open-playground.ts";
+import { openPlayground } from "#dashboard/tools/opening/open-playground.ts";
 import { tryLoadCode } from "#worker/load-code.ts";
 import { runInWorker } from "#worker/program/program-client.ts";
 import type { ProgramResult } from "#worker/program/run-program.ts";

@@ -3,12 +3,12 @@
 import { err, nearestName, ok, type Result } from "#beam/base/index.ts";
 import { fileNameOf, givenNameOf, isReference } from "#beam/world/attachments.ts";
 import type { InputRecord } from "#beam/world/input.ts";
+import { EXAMPLE_REFERENCES } from "#catalog/examples/references.ts";
 import { SCENARIO_OUTLINES } from "#catalog/outlines.ts";
 import type { FigureOptions } from "#dashboard/parts/figures/spec.ts";
-import { firstPageOf, PAGE_IDS, type PageId } from "#dashboard/shell/navigation/index.ts";
+import { firstPageOf, PAGE_IDS, type PageId } from "#dashboard/state/navigation/index.ts";
 import { runsOnPlatform } from "#elixir/project/files.ts";
 import type { AssignsByView } from "#worker/assigns/views.ts";
-import { EXAMPLE_REFERENCES } from "#worker/examples/references.ts";
 import type { CustomAction } from "#worker/input-facts.ts";
 import { loadCode } from "#worker/load-code.ts";
 import { loadFaults } from "#worker/load-faults.ts";
@@ -148,7 +148,7 @@ export async function figureOptions(
   if (AGENT_EXAMPLES.includes(scenario)) {
     // The first text stays, so that a chapter's claims still hold when the example changes.
     const code = EXAMPLE_REFERENCES.find((reference) => fileNameOf(reference) === scenario) ?? "";
-    (await loadCode(() => import("#worker/examples/texts.ts"))).attachExample(code);
+    (await loadCode(() => import("#catalog/examples/texts.ts"))).attachExample(code);
     const ofCode = { ...parameters, [CODE_PARAMETER]: code };
     return ok({ ...options, scenario: "platform", preset: {}, parameters: ofCode, page: page ?? "team" });
   }

@@ -12,7 +12,7 @@ import { GoalPanel } from "./goal-panel.tsx";
 /** The sleep of each private run, when it is read and when it is closed. */
 const [read, judged] = vi.hoisted(() => [[], []]);
 
-vi.mock("#dashboard/tools/figure-export/renderer-loader.ts", () => ({
+vi.mock("#dashboard/parts/figure-export/renderer-loader.ts", () => ({
   loadRenderer: async () => (spec) => ({
     frameAt: async () => ({
       outcome: {

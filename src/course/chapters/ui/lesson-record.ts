@@ -5,8 +5,8 @@
  */
 
 import type { StoreApi } from "zustand/vanilla";
-import { changedFields, createSharedStore } from "#dashboard/shell/storage/shared-store.ts";
-import { fieldsOf, isObject, isText, validEntries } from "#dashboard/shell/storage/stored-record.ts";
+import { changedFields, createSharedStore } from "#dashboard/state/storage/shared-store.ts";
+import { fieldsOf, isObject, isText, validEntries } from "#dashboard/state/storage/stored-record.ts";
 
 interface LessonRecord {
   /** By lesson, and then by question. */

@@ -3,10 +3,10 @@
 import { err, ok, type Result } from "#beam/base/index.ts";
 import { contentHashOf, referencesIn } from "#beam/world/attachments.ts";
 import type { FigureOptions } from "#dashboard/parts/figures/spec.ts";
-import { withoutLesson } from "#dashboard/shell/state/lesson-link.ts";
-import { readLinkFile } from "#dashboard/shell/state/link-files.ts";
-import { CATALOG_IDS, resolveLink } from "#dashboard/shell/state/session-address.ts";
-import type { Address } from "#dashboard/shell/state/url-state.ts";
+import { withoutLesson } from "#dashboard/state/lesson-link.ts";
+import { readLinkFile } from "#dashboard/state/link-files.ts";
+import { CATALOG_IDS, resolveLink } from "#dashboard/state/session-address.ts";
+import type { Address } from "#dashboard/state/url-state.ts";
 import { hashText } from "#worker/attachments/reference.ts";
 import { storedBytes } from "#worker/attachments/store.ts";
 import { loadCode } from "#worker/load-code.ts";
@@ -27,7 +27,7 @@ async function attachFiles({ files = [], parameters }: Address): Promise<void> {
   const references = referencesIn(parameters);
   if (references.length === 0) return;
   const { attach } = await loadCode(() => import("#worker/attachments/attach.ts"));
-  const { attachExample } = await loadCode(() => import("#worker/examples/texts.ts"));
+  const { attachExample } = await loadCode(() => import("#catalog/examples/texts.ts"));
   for (const packed of files) attach("file", readLinkFile(packed) ?? "");
   for (const reference of references) attachExample(reference);
 }

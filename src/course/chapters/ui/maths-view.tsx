@@ -1,7 +1,7 @@
 /** A formula. It is shown as TeX until the library has arrived, and if that cannot typeset it. */
 
 import { type Context, createContext, type ReactNode, use, useMemo } from "react";
-import { type Loader, useCode } from "#dashboard/shell/loading/use-code.ts";
+import { type Loader, useCode } from "#dashboard/parts/loading/use-code.ts";
 import type { PlacedFormula } from "../model/contents.ts";
 import { splitMaths } from "../model/maths.ts";
 import { ChapterContext } from "./chapter-context.ts";

@@ -9,12 +9,12 @@
 
 import { pluralize } from "#beam/base/index.ts";
 import { describeOtherVersion } from "#beam/world/engine.ts";
-import type { CoursePlace } from "#dashboard/shell/state/course-place.ts";
-import { uiStore } from "#dashboard/shell/state/hooks.ts";
-import { withoutLesson } from "#dashboard/shell/state/lesson-link.ts";
-import { CATALOG_IDS, resolveLink } from "#dashboard/shell/state/session-address.ts";
-import { addNotice } from "#dashboard/shell/state/ui-store.ts";
-import { unsavedStore } from "#dashboard/shell/storage/stored-text.ts";
+import type { CoursePlace } from "#dashboard/state/course-place.ts";
+import { uiStore } from "#dashboard/state/hooks.ts";
+import { withoutLesson } from "#dashboard/state/lesson-link.ts";
+import { CATALOG_IDS, resolveLink } from "#dashboard/state/session-address.ts";
+import { unsavedStore } from "#dashboard/state/storage/stored-text.ts";
+import { addNotice } from "#dashboard/state/ui-store.ts";
 import { hashText } from "#worker/attachments/reference.ts";
 import { publishedVersion } from "#worker/published.ts";
 import { readDeck, type Slide } from "../../class/results/deck.ts";

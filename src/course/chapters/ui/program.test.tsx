@@ -4,7 +4,7 @@ import { act, cleanup, fireEvent, render, screen } from "@testing-library/react"
 import { afterEach, expect, test, vi } from "vitest";
 import { useStore } from "zustand";
 import { OnSlide, Presses } from "#dashboard/parts/figures/clicker.ts";
-import { openPlayground } from "#dashboard/shell/open-playground.ts";
+import { openPlayground } from "#dashboard/tools/opening/open-playground.ts";
 import { ChapterContext } from "./chapter-context.ts";
 import { Exercise, ProgramView } from "./program.tsx";
 import { Deck } from "./slides/deck.ts";
@@ -15,7 +15,7 @@ vi.mock("#worker/program/program-client.ts", () => ({
 vi.mock("#worker/program/program-sandbox.ts", () => ({
   runInSandbox: async (code) => ({ output: `sandbox: ${code}` }),
 }));
-vi.mock("#dashboard/shell/open-playground.ts", () => ({ openPlayground: vi.fn() }));
+vi.mock("#dashboard/tools/opening/open-playground.ts", () => ({ openPlayground: vi.fn() }));
 vi.mock("./chapter-figure.tsx", () => ({
   LiveFigure: ({ block }) => <p>{`figure of ${block.code.text}`}</p>,
 }));

@@ -2,13 +2,13 @@
 
 import { type ReactNode, useRef } from "react";
 import { decodeFile } from "#beam/base/index.ts";
+import { saveFile } from "#dashboard/parts/save-file.ts";
 import { Button } from "#dashboard/parts/widgets/button.tsx";
-import { saveFile } from "#dashboard/shell/save-file.ts";
-import { hasUnsavedLabWork } from "#dashboard/shell/saved/lab-storage.ts";
-import { uiStore } from "#dashboard/shell/state/hooks.ts";
-import { addNotice } from "#dashboard/shell/state/ui-store.ts";
-import { noteDeliberateSave } from "#dashboard/shell/storage/persistence.ts";
-import { unsavedStore } from "#dashboard/shell/storage/stored-text.ts";
+import { uiStore } from "#dashboard/state/hooks.ts";
+import { hasUnsavedLabWork } from "#dashboard/state/saved/lab-storage.ts";
+import { noteDeliberateSave } from "#dashboard/state/storage/persistence.ts";
+import { unsavedStore } from "#dashboard/state/storage/stored-text.ts";
+import { addNotice } from "#dashboard/state/ui-store.ts";
 import { NOT_BEGUN } from "../model/progress.ts";
 import { courseStore, keepChapters } from "./chapter-progress.ts";
 import { lessonStore } from "./lesson-record.ts";

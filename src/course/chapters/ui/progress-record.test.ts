@@ -4,6 +4,7 @@ import { readFileSync } from "node:fs";
 import { cleanup, fireEvent, render, screen } from "@testing-library/react";
 import { createElement } from "react";
 import { afterEach, beforeEach, expect, test } from "vitest";
+import { uiStore } from "#dashboard/state/hooks.ts";
 import {
   keep,
   keepResult,
@@ -11,8 +12,7 @@ import {
   namesOf,
   readStorage,
   recordOf,
-} from "#dashboard/shell/saved/lab-storage.ts";
-import { uiStore } from "#dashboard/shell/state/hooks.ts";
+} from "#dashboard/state/saved/lab-storage.ts";
 import { SpareDrafts } from "../../labs/ui/solution-editor.tsx";
 import { NOT_BEGUN, standingIn } from "../model/progress.ts";
 import { changeChapter, courseStore, keepChapters, mark } from "./chapter-progress.ts";

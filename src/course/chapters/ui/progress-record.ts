@@ -18,8 +18,8 @@ import {
   type Records,
   readRecord,
   recordOf,
-} from "#dashboard/shell/saved/lab-storage.ts";
-import { fieldsOf } from "#dashboard/shell/storage/stored-record.ts";
+} from "#dashboard/state/saved/lab-storage.ts";
+import { fieldsOf } from "#dashboard/state/storage/stored-record.ts";
 import { mergeChapter } from "../model/progress.ts";
 import { courseStore, keepChapters, progressIn } from "./chapter-progress.ts";
 import { lessonStore, mergeLessons, salvageLessons } from "./lesson-record.ts";

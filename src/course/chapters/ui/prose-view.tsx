@@ -4,8 +4,8 @@
 import { type ReactNode, use, useState } from "react";
 import { Presses } from "#dashboard/parts/figures/clicker.ts";
 import { PlainTable } from "#dashboard/parts/plain-table.tsx";
-import { writeCoursePlace } from "#dashboard/shell/state/course-place.ts";
-import { openCourse } from "#dashboard/shell/state/open-course.ts";
+import { writeCoursePlace } from "#dashboard/state/course-place.ts";
+import { openCourse } from "#dashboard/state/open-course.ts";
 import { publishedVersion } from "#worker/published.ts";
 import type { Block, Inline, Prose } from "../model/chapter.ts";
 import { figureNumber, passagesOf } from "../model/contents.ts";

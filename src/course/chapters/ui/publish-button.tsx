@@ -3,7 +3,7 @@
 import { type ReactNode, useMemo, useRef, useState } from "react";
 import type { ChapterFile } from "#analysis/chapter-file.ts";
 import { Button } from "#dashboard/parts/widgets/button.tsx";
-import { withCode } from "#dashboard/shell/loading/retry.ts";
+import { withCode } from "#dashboard/state/retry.ts";
 import { publishedVersion } from "#worker/published.ts";
 import { listByName, sharesName } from "../model/hosted-files.ts";
 import { writePublicText } from "../model/public-text.ts";

@@ -2,7 +2,7 @@
 
 import { normaliseText } from "#beam/base/index.ts";
 import { updateOnce } from "#dashboard/shell/app/update.ts";
-import { fieldsOf, isText } from "#dashboard/shell/storage/stored-record.ts";
+import { fieldsOf, isText } from "#dashboard/state/storage/stored-record.ts";
 import { hashText } from "#worker/attachments/reference.ts";
 import { isPublishedHash, publishedVersion } from "#worker/published.ts";
 import { addressOf } from "../model/hosted-files.ts";

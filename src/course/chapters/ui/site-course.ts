@@ -2,9 +2,9 @@
 
 import { LIST_FILE } from "#analysis/chapter-file.ts";
 import { decodeBytes, decodeText, ok } from "#beam/base/index.ts";
-import { uiStore } from "#dashboard/shell/state/hooks.ts";
-import { addNotice } from "#dashboard/shell/state/ui-store.ts";
-import { isText, storedRecord, validEntries } from "#dashboard/shell/storage/stored-record.ts";
+import { uiStore } from "#dashboard/state/hooks.ts";
+import { isText, storedRecord, validEntries } from "#dashboard/state/storage/stored-record.ts";
+import { addNotice } from "#dashboard/state/ui-store.ts";
 import { publishedVersion } from "#worker/published.ts";
 import { withCodeFiles } from "../host/code-files.ts";
 import { filesInList } from "../model/own-course.ts";

@@ -4,13 +4,13 @@
  * Invariant: a write never erases a version that this tab has not seen, even if the storage takes it only much later.
  */
 
-import { askBeforeLeaving } from "#dashboard/shell/saved/tab.ts";
+import { askBeforeLeaving } from "#dashboard/state/saved/tab.ts";
 import {
   fieldsOf,
   type StoredRecord,
   storedRecord,
   validItems,
-} from "#dashboard/shell/storage/stored-record.ts";
+} from "#dashboard/state/storage/stored-record.ts";
 import {
   keysWith,
   markSeen,
@@ -18,7 +18,7 @@ import {
   readUnseenText,
   unsavedStore,
   writeText,
-} from "#dashboard/shell/storage/stored-text.ts";
+} from "#dashboard/state/storage/stored-text.ts";
 import { hashText } from "#worker/attachments/reference.ts";
 import { chapterIdOf, readOwnChapter } from "../model/own-course.ts";
 import { isChapterFile } from "./chapter-link.ts";

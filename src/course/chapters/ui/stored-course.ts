@@ -1,8 +1,8 @@
 /** The course for the labs, Teach and the search, which take it as it was last read and ask the site for nothing. */
 
 import { useEffect } from "react";
-import type { CoursePlace } from "#dashboard/shell/state/course-place.ts";
-import { keysWith } from "#dashboard/shell/storage/stored-text.ts";
+import type { CoursePlace } from "#dashboard/state/course-place.ts";
+import { keysWith } from "#dashboard/state/storage/stored-text.ts";
 import { prefetchCode } from "#worker/load-code.ts";
 import { type CourseChapter, STORAGE_KEYS, useChapters } from "./course-chapters.ts";
 

@@ -18,8 +18,8 @@ async function visit(storage: Readonly<Record<string, string>>) {
     ...(await import("#dashboard/tools/console/history.ts")),
     ...(await import("#dashboard/tools/playground/playground-store.ts")),
     ...(await import("#dashboard/shell/app/preferences.ts")),
-    ...(await import("#dashboard/shell/state/ui-store.ts")),
-    ...(await import("#dashboard/shell/storage/stored-record.ts")),
+    ...(await import("#dashboard/state/ui-store.ts")),
+    ...(await import("#dashboard/state/storage/stored-record.ts")),
   };
   const uiStore = modules.createUiStore();
   modules.followPreferences(uiStore);
@@ -35,7 +35,7 @@ const RELEASED = readdirSync("fixtures/released")
 test.each(RELEASED)("nothing in %s counts as damaged", async (file) => {
   const stored: Record<string, string> = JSON.parse(readFileSync(file, "utf8"));
   const { unreadableStore, openFile, remember } = await visit(stored);
-  await import("#dashboard/shell/saved/lab-storage.ts");
+  await import("#dashboard/state/saved/lab-storage.ts");
   (await import("./chapter-library.ts")).assembleCourse();
   for (const key of Object.keys(stored).filter((one) => one.startsWith(PLAYGROUND_RUN))) {
     openFile(key.slice(PLAYGROUND_RUN.length));

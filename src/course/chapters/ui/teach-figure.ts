@@ -6,12 +6,12 @@
 import { type RefObject, useEffect } from "react";
 import { dashboardLink } from "#dashboard/parts/figures/links.ts";
 import { figureSpec } from "#dashboard/parts/figures/spec.ts";
-import { withCode } from "#dashboard/shell/loading/retry.ts";
-import { useSession } from "#dashboard/shell/session-context.tsx";
-import { runStore, uiStore } from "#dashboard/shell/state/hooks.ts";
-import { BEHIND_SCREEN } from "#dashboard/shell/state/lab-place.ts";
-import type { Session } from "#dashboard/shell/state/session.ts";
-import { addNotice, type UiState } from "#dashboard/shell/state/ui-store.ts";
+import { runStore, uiStore } from "#dashboard/state/hooks.ts";
+import { BEHIND_SCREEN } from "#dashboard/state/lab-place.ts";
+import { withCode } from "#dashboard/state/retry.ts";
+import type { Session } from "#dashboard/state/session.ts";
+import { useSession } from "#dashboard/state/session-context.tsx";
+import { addNotice, type UiState } from "#dashboard/state/ui-store.ts";
 import { benchStore } from "../../class/ui/teach/bench-store.ts";
 import type { Chapter, FigureBlock } from "../model/chapter.ts";
 import { figureNumber, figuresOf } from "../model/contents.ts";

@@ -2,12 +2,12 @@
 
 import { useCallback, useEffect, useRef, useState } from "react";
 import { flushSync } from "react-dom";
+import { loadRenderer } from "#dashboard/parts/figure-export/renderer-loader.ts";
 import { figureSpec } from "#dashboard/parts/figures/spec.ts";
+import { useCode } from "#dashboard/parts/loading/use-code.ts";
+import { loadTopic } from "#dashboard/parts/use-page.tsx";
 import { useMedia } from "#dashboard/parts/widgets/use-media.ts";
-import { useCode } from "#dashboard/shell/loading/use-code.ts";
-import type { PageId } from "#dashboard/shell/navigation/index.ts";
-import { loadTopic } from "#dashboard/shell/navigation/use-page.tsx";
-import { loadRenderer } from "#dashboard/tools/figure-export/renderer-loader.ts";
+import type { PageId } from "#dashboard/state/navigation/index.ts";
 import { publishedVersion } from "#worker/published.ts";
 import type { Chapter, FigureBlock } from "../model/chapter.ts";
 import { figuresOf } from "../model/contents.ts";

@@ -1,7 +1,7 @@
 /** Keeps the reading position of each entry of the browser's history, so that Back, Forward and a reload return to it. */
 
 import { type RefObject, useEffectEvent, useLayoutEffect, useRef } from "react";
-import { type CoursePlace, writeCoursePlace } from "#dashboard/shell/state/course-place.ts";
+import { type CoursePlace, writeCoursePlace } from "#dashboard/state/course-place.ts";
 import { SITE_FOLDER } from "./course-chapters.ts";
 import { holdPosition, measurePosition, type ReadingPosition } from "./reading-position.ts";
 import { takeOverStaticPage } from "./static-page.ts";

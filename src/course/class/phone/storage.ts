@@ -7,7 +7,7 @@ import {
   storedRecord,
   unreadableStore,
   validItems,
-} from "#dashboard/shell/storage/stored-record.ts";
+} from "#dashboard/state/storage/stored-record.ts";
 import type { SavedPhone } from "../model/phone.ts";
 
 const keyOf = (code: string): string => `mabeam.student.${code}`;

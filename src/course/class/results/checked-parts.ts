@@ -8,8 +8,8 @@
  */
 
 import { createLanes, mixString } from "#beam/base/index.ts";
-import type { Parsed } from "#dashboard/shell/state/input-codec.ts";
-import { decodeFully, decodeOnce, ENCODED_BLANKS } from "#dashboard/shell/state/link-repair.ts";
+import type { Parsed } from "#dashboard/state/input-codec.ts";
+import { decodeFully, decodeOnce, ENCODED_BLANKS } from "#dashboard/state/link-repair.ts";
 import { toLetters } from "./letters.ts";
 
 const CHECK_LETTERS = 2;

@@ -25,7 +25,7 @@
  */
 
 import { normaliseText } from "#beam/base/index.ts";
-import type { Parsed } from "#dashboard/shell/state/input-codec.ts";
+import type { Parsed } from "#dashboard/state/input-codec.ts";
 import { isRightAnswer } from "../../questions/model/grade.ts";
 import type { Answer, ChoiceQuestion } from "../../questions/model/question.ts";
 import { GROUP_LENGTH, meantLetters } from "./letters.ts";

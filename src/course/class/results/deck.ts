@@ -4,7 +4,7 @@
  * Invariant: a damaged slide is read as null, and the others are still read.
  */
 
-import type { Parsed } from "#dashboard/shell/state/input-codec.ts";
+import type { Parsed } from "#dashboard/state/input-codec.ts";
 import { readParts, readWords } from "./checked-parts.ts";
 
 export interface Slide {

@@ -9,7 +9,7 @@
  * - A wrong letter, a transposition or a misplaced group is detected, and the group is identified.
  */
 
-import type { Parsed } from "#dashboard/shell/state/input-codec.ts";
+import type { Parsed } from "#dashboard/state/input-codec.ts";
 import type { Answer } from "../../questions/model/question.ts";
 import {
   fromLetters,

@@ -13,8 +13,8 @@
  * - Questions keep their places: one that is damaged leaves null in its place, and the others can still be read.
  */
 
-import type { Parsed } from "#dashboard/shell/state/input-codec.ts";
-import { parseSeconds, writeSeconds } from "#dashboard/shell/state/virtual-time.ts";
+import type { Parsed } from "#dashboard/state/input-codec.ts";
+import { parseSeconds, writeSeconds } from "#dashboard/state/virtual-time.ts";
 import type { ChoiceQuestion, NumberQuestion } from "../../questions/model/question.ts";
 import { readParts, readWords, seal, writeParts, writeWords } from "./checked-parts.ts";
 

@@ -1,14 +1,14 @@
 /** The labs that this browser has: the built-in ones, and those that the user has added from a file or a link. */
 
+import type { LabInfo, LabLanguage } from "#analysis/labs/results.ts";
 import { err, ok, type Result } from "#beam/base/index.ts";
 import type { LabEntry } from "#catalog/lab-entry.ts";
 import { LABS } from "#catalog/labs.ts";
 import { RESERVED_LABS } from "#catalog/reserved-names.ts";
-import { type Kept, keep, keptStore, recordOf } from "#dashboard/shell/saved/lab-storage.ts";
-import { noteDeliberateSave } from "#dashboard/shell/storage/persistence.ts";
+import { type Kept, keep, keptStore, recordOf } from "#dashboard/state/saved/lab-storage.ts";
+import { noteDeliberateSave } from "#dashboard/state/storage/persistence.ts";
 import { describeLab } from "#worker/labs/lab-client.ts";
 import { labFileName } from "#worker/labs/lab-files.ts";
-import type { LabInfo, LabLanguage } from "#worker/labs/model/results.ts";
 import { tryLoadCode } from "#worker/load-code.ts";
 import type { UserCode } from "#worker/user-code.ts";
 

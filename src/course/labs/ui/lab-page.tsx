@@ -2,27 +2,6 @@
 
 import { type ReactNode, useEffect, useMemo, useRef, useState } from "react";
 import { useStore } from "zustand";
-import { pluralize, type Result } from "#beam/base/index.ts";
-import { Button } from "#dashboard/parts/widgets/button.tsx";
-import { LoadFailure } from "#dashboard/shell/loading/load-failure.tsx";
-import { saveFile } from "#dashboard/shell/save-file.ts";
-import {
-  changeProgress,
-  keepResult,
-  keptStore,
-  noteOwnSolution,
-  progressOf,
-  recordOf,
-} from "#dashboard/shell/saved/lab-storage.ts";
-import { useSession } from "#dashboard/shell/session-context.tsx";
-import { uiStore } from "#dashboard/shell/state/hooks.ts";
-import { openCourse } from "#dashboard/shell/state/open-course.ts";
-import type { Session } from "#dashboard/shell/state/session.ts";
-import { defaultAddress } from "#dashboard/shell/state/session-address.ts";
-import { useLinkRefusal } from "#dashboard/shell/state/use-link-refusal.ts";
-import { noteDeliberateSave } from "#dashboard/shell/storage/persistence.ts";
-import { approvedParameters, checkInSandbox, type LabFiles } from "#worker/labs/lab-client.ts";
-import { LAB_PARAMETER } from "#worker/labs/lab-files.ts";
 import type {
   LabFailure,
   LabInfo,
@@ -31,7 +10,28 @@ import type {
   LabResult,
   StageInfo,
   StageResult,
-} from "#worker/labs/model/results.ts";
+} from "#analysis/labs/results.ts";
+import { pluralize, type Result } from "#beam/base/index.ts";
+import { LoadFailure } from "#dashboard/parts/loading/load-failure.tsx";
+import { saveFile } from "#dashboard/parts/save-file.ts";
+import { Button } from "#dashboard/parts/widgets/button.tsx";
+import { uiStore } from "#dashboard/state/hooks.ts";
+import { openCourse } from "#dashboard/state/open-course.ts";
+import {
+  changeProgress,
+  keepResult,
+  keptStore,
+  noteOwnSolution,
+  progressOf,
+  recordOf,
+} from "#dashboard/state/saved/lab-storage.ts";
+import type { Session } from "#dashboard/state/session.ts";
+import { defaultAddress } from "#dashboard/state/session-address.ts";
+import { useSession } from "#dashboard/state/session-context.tsx";
+import { noteDeliberateSave } from "#dashboard/state/storage/persistence.ts";
+import { useLinkRefusal } from "#dashboard/state/use-link-refusal.ts";
+import { approvedParameters, checkInSandbox, type LabFiles } from "#worker/labs/lab-client.ts";
+import { LAB_PARAMETER } from "#worker/labs/lab-files.ts";
 import { isLoadFailure } from "#worker/load-code.ts";
 import type { UserCode } from "#worker/user-code.ts";
 import { useChapterOfLab } from "../../chapters/ui/stored-course.ts";

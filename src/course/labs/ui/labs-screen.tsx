@@ -2,10 +2,19 @@
 
 import { type DragEvent, type MouseEvent, type ReactNode, useEffect, useMemo, useRef, useState } from "react";
 import { useStore } from "zustand";
+import { saveFile } from "#dashboard/parts/save-file.ts";
 import { Button, IconButton } from "#dashboard/parts/widgets/button.tsx";
 import { Icon } from "#dashboard/parts/widgets/icon.tsx";
-import { onFileDrag } from "#dashboard/shell/file-drop.ts";
-import { saveFile } from "#dashboard/shell/save-file.ts";
+import { PersistenceText } from "#dashboard/shell/saved/persistence-text.tsx";
+import { useTabTitle } from "#dashboard/shell/use-tab-title.ts";
+import { uiStore, useUi } from "#dashboard/state/hooks.ts";
+import { placeOfLabFile } from "#dashboard/state/lab-file.ts";
+import { LAB_LIST, type LabPlace, writeLabPlace } from "#dashboard/state/lab-place.ts";
+import { withEndCheck } from "#dashboard/state/link-fields.ts";
+import { readLinkFile } from "#dashboard/state/link-files.ts";
+import { loopbackNote } from "#dashboard/state/loopback.ts";
+import { openCourse } from "#dashboard/state/open-course.ts";
+import { openLabs } from "#dashboard/state/open-labs.ts";
 import {
   type AddedLab,
   forget,
@@ -16,26 +25,17 @@ import {
   namesOf,
   progressOf,
   recordOf,
-} from "#dashboard/shell/saved/lab-storage.ts";
-import { PersistenceText } from "#dashboard/shell/saved/persistence-text.tsx";
-import { useSession } from "#dashboard/shell/session-context.tsx";
-import { uiStore, useUi } from "#dashboard/shell/state/hooks.ts";
-import { placeOfLabFile } from "#dashboard/shell/state/lab-file.ts";
-import { LAB_LIST, type LabPlace, writeLabPlace } from "#dashboard/shell/state/lab-place.ts";
-import { withEndCheck } from "#dashboard/shell/state/link-fields.ts";
-import { readLinkFile } from "#dashboard/shell/state/link-files.ts";
-import { loopbackNote } from "#dashboard/shell/state/loopback.ts";
-import { openCourse } from "#dashboard/shell/state/open-course.ts";
-import { openLabs } from "#dashboard/shell/state/open-labs.ts";
-import { addNotice } from "#dashboard/shell/state/ui-store.ts";
-import { useLinkRefusal } from "#dashboard/shell/state/use-link-refusal.ts";
-import { unsavedStore } from "#dashboard/shell/storage/stored-text.ts";
-import { usePausedRun } from "#dashboard/shell/use-paused-run.ts";
-import { useTabTitle } from "#dashboard/shell/use-tab-title.ts";
+} from "#dashboard/state/saved/lab-storage.ts";
+import { useSession } from "#dashboard/state/session-context.tsx";
+import { unsavedStore } from "#dashboard/state/storage/stored-text.ts";
+import { addNotice } from "#dashboard/state/ui-store.ts";
+import { useLinkRefusal } from "#dashboard/state/use-link-refusal.ts";
+import { usePausedRun } from "#dashboard/state/use-paused-run.ts";
 import { CodeView, type Place } from "#dashboard/tools/editor/code-view.tsx";
 import { errorLinesOf } from "#dashboard/tools/editor/error-places.ts";
 import { ErrorText } from "#dashboard/tools/editor/error-text.tsx";
 import { HIGHLIGHTING } from "#dashboard/tools/editor/use-language.ts";
+import { onFileDrag } from "#dashboard/tools/opening/file-drop.ts";
 import { attach } from "#worker/attachments/attach.ts";
 import { keepParts } from "#worker/keep-offline.ts";
 import { labFileName } from "#worker/labs/lab-files.ts";

@@ -1,17 +1,17 @@
 /** Takes a chosen or dropped file: a lab file goes to its approval, a solution replaces its lab's draft, and progress is merged. */
 
 import { type ReactNode, useRef } from "react";
+import type { LabInfo, LabLanguage } from "#analysis/labs/results.ts";
 import { decodeFile } from "#beam/base/index.ts";
 import { Button } from "#dashboard/parts/widgets/button.tsx";
-import { keep, keepDraft, keptStore, recordOf } from "#dashboard/shell/saved/lab-storage.ts";
-import { uiStore } from "#dashboard/shell/state/hooks.ts";
-import { definesLab, placeOfLabFile } from "#dashboard/shell/state/lab-file.ts";
-import { FILE_BYTES_MAX } from "#dashboard/shell/state/link-files.ts";
-import { openLabs } from "#dashboard/shell/state/open-labs.ts";
-import { addNotice } from "#dashboard/shell/state/ui-store.ts";
+import { uiStore } from "#dashboard/state/hooks.ts";
+import { definesLab, placeOfLabFile } from "#dashboard/state/lab-file.ts";
+import { FILE_BYTES_MAX } from "#dashboard/state/link-files.ts";
+import { openLabs } from "#dashboard/state/open-labs.ts";
+import { keep, keepDraft, keptStore, recordOf } from "#dashboard/state/saved/lab-storage.ts";
+import { addNotice } from "#dashboard/state/ui-store.ts";
 import { isElixirFile } from "#elixir/project/files.ts";
 import { labIdIn } from "#worker/labs/lab-files.ts";
-import type { LabInfo, LabLanguage } from "#worker/labs/model/results.ts";
 import { loadProgress } from "../../chapters/ui/progress-actions.tsx";
 import { LANGUAGES, openLab, solutionName } from "./lab-library.ts";
 

@@ -2,8 +2,10 @@
 
 import { type ReactNode, useEffect, useMemo, useRef, useState } from "react";
 import { useStore } from "zustand";
+import type { LabInfo, LabLanguage } from "#analysis/labs/results.ts";
 import { pluralize } from "#beam/base/index.ts";
 import { Button } from "#dashboard/parts/widgets/button.tsx";
+import { uiStore } from "#dashboard/state/hooks.ts";
 import {
   changeProgress,
   forget,
@@ -12,14 +14,12 @@ import {
   keptStore,
   namesOf,
   recordOf,
-} from "#dashboard/shell/saved/lab-storage.ts";
-import { uiStore } from "#dashboard/shell/state/hooks.ts";
-import { addNotice } from "#dashboard/shell/state/ui-store.ts";
+} from "#dashboard/state/saved/lab-storage.ts";
+import { addNotice } from "#dashboard/state/ui-store.ts";
 import { CodeView, type Place } from "#dashboard/tools/editor/code-view.tsx";
 import { errorLinesOf } from "#dashboard/tools/editor/error-places.ts";
 import { ErrorText } from "#dashboard/tools/editor/error-text.tsx";
 import { useLanguage } from "#dashboard/tools/editor/use-language.ts";
-import type { LabInfo, LabLanguage } from "#worker/labs/model/results.ts";
 import { LANGUAGES, solutionName } from "./lab-library.ts";
 import { OpenFileButton, replaceDraft } from "./open-file.tsx";
 

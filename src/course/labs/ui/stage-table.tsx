@@ -1,10 +1,10 @@
 /** The picture of a Check: a row for each stage with a square for each seed, and its safety, progress and message budget. */
 
 import type { ReactNode } from "react";
+import type { LabFailure, LabInfo, LabProgress, StageResult } from "#analysis/labs/results.ts";
 import { pluralize } from "#beam/base/index.ts";
 import { type PlainColumn, PlainTable } from "#dashboard/parts/plain-table.tsx";
 import { Icon } from "#dashboard/parts/widgets/icon.tsx";
-import type { LabFailure, LabInfo, LabProgress, StageResult } from "#worker/labs/model/results.ts";
 
 /** Beyond so many seeds, a square stands for several. */
 const SQUARES_MAX = 20;

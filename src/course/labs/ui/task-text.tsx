@@ -3,8 +3,8 @@
 // biome-ignore-all lint/suspicious/noArrayIndexKey: the parts of one text have no other identity
 import { Lexer, Marked, type MarkedToken, type Token, type Tokenizer, type Tokens } from "marked";
 import { Fragment, type ReactNode } from "react";
+import type { LabLanguage } from "#analysis/labs/results.ts";
 import { PlainTable } from "#dashboard/parts/plain-table.tsx";
-import type { LabLanguage } from "#worker/labs/model/results.ts";
 
 function nodesOf(tokens: readonly Token[], language: LabLanguage): ReactNode {
   return tokens.map((token, index) => (

@@ -2,8 +2,8 @@
 
 import { type KeyboardEvent, type PointerEvent, type ReactNode, useEffect, useId, useRef } from "react";
 import { formatNumber, unbroken } from "#dashboard/parts/widgets/format.ts";
-import { uiStore, useUi } from "#dashboard/shell/state/hooks.ts";
-import { select } from "#dashboard/shell/state/ui-store.ts";
+import { uiStore, useUi } from "#dashboard/state/hooks.ts";
+import { select } from "#dashboard/state/ui-store.ts";
 import { readGuess, writeGuess } from "../model/guess.ts";
 import {
   type ChoiceQuestion,

@@ -13,7 +13,7 @@ import { type KeyboardEvent, useId, useMemo, useState } from "react";
 import { useStore } from "zustand";
 import { type Fault, joinFaults } from "#analysis/faults/fault.ts";
 import { formatSeconds } from "#analysis/figures/numbers.ts";
-import { useRun } from "../../shell/state/hooks.ts";
+import { useRun } from "../../state/hooks.ts";
 import { type PlainColumn, PlainTable } from "../plain-table.tsx";
 import { EmptyState } from "../widgets/empty-state.tsx";
 import { formatNumber, unbroken } from "../widgets/format.ts";

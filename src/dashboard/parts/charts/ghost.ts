@@ -9,7 +9,7 @@
 import { useMemo } from "react";
 import { SECOND_US } from "#beam/base/index.ts";
 import type { RunCurves } from "#worker/compare-protocol.ts";
-import { useCompare } from "../../shell/state/compare-store.ts";
+import { useCompare } from "../../state/compare-store.ts";
 import type { ChartData, ChartLine, ChartMark, Ghost } from "./chart-types.ts";
 import { holdingIndex, nearestIndex } from "./cursor.ts";
 

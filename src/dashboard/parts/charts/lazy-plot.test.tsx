@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { act, render, screen } from "@testing-library/react";
 import { expect, test, vi } from "vitest";
-import { runStore } from "../../shell/state/hooks.ts";
+import { runStore } from "../../state/hooks.ts";
 import { LazyPlot } from "./lazy-plot.tsx";
 
 vi.mock("./use-width.ts", () => ({ useWidth: () => ({ ref: { current: null }, width: 300 }) }));

@@ -4,9 +4,9 @@
  */
 
 import { memo, type ReactNode, useEffect, useState } from "react";
-import { LoadFailure } from "../../shell/loading/load-failure.tsx";
-import { type Loader, preload, useCode } from "../../shell/loading/use-code.ts";
-import { useRun, useRunState } from "../../shell/state/hooks.ts";
+import { useRun, useRunState } from "../../state/hooks.ts";
+import { LoadFailure } from "../loading/load-failure.tsx";
+import { type Loader, preload, useCode } from "../loading/use-code.ts";
 import { useIsOnScreen } from "../widgets/use-is-on-screen.ts";
 import type * as Plots from "./plots/index.ts";
 import { useWidth } from "./use-width.ts";

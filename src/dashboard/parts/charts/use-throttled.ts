@@ -4,7 +4,7 @@
  * contradict the rest of the frame.
  */
 import { useEffect, useRef, useState } from "react";
-import { useRunState } from "../../shell/state/hooks.ts";
+import { useRunState } from "../../state/hooks.ts";
 
 export const CHART_INTERVAL_MS = 250;
 

@@ -8,10 +8,10 @@
 import { useEffect, useId, useMemo, useState } from "react";
 import type { FaultFacade } from "#worker/fault-facade.ts";
 import { loadFaults } from "#worker/load-faults.ts";
-import { LoadFailure } from "../../shell/loading/load-failure.tsx";
-import { type Code, useCode } from "../../shell/loading/use-code.ts";
-import { uiStore, useRun, useUi } from "../../shell/state/hooks.ts";
+import { uiStore, useRun, useUi } from "../../state/hooks.ts";
 import { TabList, TabPanel, Tabs } from "../aria/tabs.tsx";
+import { LoadFailure } from "../loading/load-failure.tsx";
+import { type Code, useCode } from "../loading/use-code.ts";
 import { IconButton } from "../widgets/button.tsx";
 import { Icon } from "../widgets/icon.tsx";
 import { usePanelFocus } from "../widgets/panel-focus.ts";

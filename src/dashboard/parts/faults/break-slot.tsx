@@ -1,7 +1,7 @@
 /** Shows the fault panel in the place of the inspector, and fetches it when it is first opened. */
 
-import { lazyComponent } from "../../shell/loading/lazy-component.tsx";
-import { uiStore, useUi } from "../../shell/state/hooks.ts";
+import { uiStore, useUi } from "../../state/hooks.ts";
+import { lazyComponent } from "../loading/lazy-component.tsx";
 import { useOutcomeNotice } from "./outcome-notice.ts";
 
 const BreakPanel = lazyComponent(async () => (await import("./break-panel.tsx")).BreakPanel, {

@@ -5,10 +5,10 @@ import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { assignsFixture } from "#testing/testkit/assigns/all.ts";
 import { recordingSession } from "#testing/testkit/session-fixture.ts";
 import { faultFacade } from "#worker/fault-facade.ts";
-import { SessionProvider } from "../../shell/session-context.tsx";
-import { runStore, uiStore } from "../../shell/state/hooks.ts";
-import { EMPTY_RUN } from "../../shell/state/run-store.ts";
-import { INITIAL_UI } from "../../shell/state/ui-store.ts";
+import { runStore, uiStore } from "../../state/hooks.ts";
+import { EMPTY_RUN } from "../../state/run-store.ts";
+import { SessionProvider } from "../../state/session-context.tsx";
+import { INITIAL_UI } from "../../state/ui-store.ts";
 import { BreakPanel } from "./break-panel.tsx";
 import { type Draft, draftOf, fits, meaningOf } from "./draft.ts";
 

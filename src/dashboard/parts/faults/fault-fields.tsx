@@ -1,7 +1,7 @@
 /** The fields of one fault: its target, its parameters with units and limits, when, and for how long. */
 import { type ReactNode, useId } from "react";
 import type { FaultFacade, FaultParameter } from "#worker/fault-facade.ts";
-import { useAssigns, useRun } from "../../shell/state/hooks.ts";
+import { useAssigns, useRun } from "../../state/hooks.ts";
 import { type Draft, EXAMPLE } from "./draft.ts";
 
 interface FaultFieldsProps {

@@ -3,8 +3,8 @@
 import { act, renderHook } from "@testing-library/react";
 import { expect, test } from "vitest";
 import { runFixture } from "#testing/testkit/assigns/run.ts";
-import { runStore, uiStore } from "../../shell/state/hooks.ts";
-import { countOpenRequest } from "../../shell/state/run-store.ts";
+import { runStore, uiStore } from "../../state/hooks.ts";
+import { countOpenRequest } from "../../state/run-store.ts";
 import { expectRefusals, useOutcomeNotice } from "./outcome-notice.ts";
 
 test("a refusal gets a notice, unless the app has put that input into this run", () => {

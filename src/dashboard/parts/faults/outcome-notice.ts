@@ -1,7 +1,7 @@
 /** Shows a notice when an input was skipped or refused. There is one at a time, and it goes when the run moves to before it. */
 import { useEffect } from "react";
-import { runStore, uiStore, useRun } from "../../shell/state/hooks.ts";
-import { addNotice, dismissNotice } from "../../shell/state/ui-store.ts";
+import { runStore, uiStore, useRun } from "../../state/hooks.ts";
+import { addNotice, dismissNotice } from "../../state/ui-store.ts";
 import { formatTime } from "../widgets/format.ts";
 
 let staged: { readonly run: number; readonly timesUs: readonly number[] } | undefined;

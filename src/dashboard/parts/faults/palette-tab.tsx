@@ -6,10 +6,10 @@
 import { useEffect, useRef, useState } from "react";
 import { listCures } from "#analysis/faults/fault.ts";
 import type { FaultFacade, FaultFacts } from "#worker/fault-facade.ts";
-import { useSession } from "../../shell/session-context.tsx";
-import { runStore, uiStore, useAssigns, useRun, useUi } from "../../shell/state/hooks.ts";
-import { exactNowUs } from "../../shell/state/scrubbing.ts";
-import { addNotice } from "../../shell/state/ui-store.ts";
+import { runStore, uiStore, useAssigns, useRun, useUi } from "../../state/hooks.ts";
+import { exactNowUs } from "../../state/scrubbing.ts";
+import { useSession } from "../../state/session-context.tsx";
+import { addNotice } from "../../state/ui-store.ts";
 import { Button } from "../widgets/button.tsx";
 import { type Draft, draftOf, EXAMPLE, type Fault, fits, meaningOf } from "./draft.ts";
 import { FaultFields } from "./fault-fields.tsx";

@@ -7,11 +7,11 @@
 
 import { useId, useMemo, useRef, useState } from "react";
 import type { FaultFacade } from "#worker/fault-facade.ts";
-import { saveFile } from "../../shell/save-file.ts";
-import { useSession } from "../../shell/session-context.tsx";
-import { runStore, uiStore, useAssigns, useRun } from "../../shell/state/hooks.ts";
-import { exactNowUs } from "../../shell/state/scrubbing.ts";
-import { dismissNotice } from "../../shell/state/ui-store.ts";
+import { runStore, uiStore, useAssigns, useRun } from "../../state/hooks.ts";
+import { exactNowUs } from "../../state/scrubbing.ts";
+import { useSession } from "../../state/session-context.tsx";
+import { dismissNotice } from "../../state/ui-store.ts";
+import { saveFile } from "../save-file.ts";
 import { Button } from "../widgets/button.tsx";
 import { formatTime } from "../widgets/format.ts";
 

@@ -7,9 +7,9 @@ import { tryLoadCode } from "#worker/load-code.ts";
 import type { Reply } from "#worker/protocol.ts";
 import { isApproved } from "#worker/sandbox/approval.ts";
 import { codeIn, programsIn } from "#worker/user-code.ts";
-import type { PageId } from "../../shell/navigation/index.ts";
-import { arriveAt, untilState } from "../../shell/state/arrival.ts";
-import { applyFrame, createRunStore, dropView, type RunStore } from "../../shell/state/run-store.ts";
+import { arriveAt, untilState } from "../../state/arrival.ts";
+import type { PageId } from "../../state/navigation/index.ts";
+import { applyFrame, createRunStore, dropView, type RunStore } from "../../state/run-store.ts";
 import type { FigureSpec } from "./spec.ts";
 
 export interface Connection {

@@ -4,7 +4,7 @@ import { overridesIn } from "#beam/world/parameter-defaults.ts";
 import { markPress } from "#beam/world/press.ts";
 import type { RunAssigns } from "#worker/assigns/views.ts";
 import type { Action, InputRecord, Parameters, Transport } from "#worker/protocol.ts";
-import { createPressMarker } from "../../shell/state/press-marker.ts";
+import { createPressMarker } from "../../state/press-marker.ts";
 import type { Restart, TopicCommands } from "../picture/contract.ts";
 import type { FigureSpec } from "./spec.ts";
 

@@ -1,7 +1,7 @@
 /** The dialog with the embed code of a figure or a page. */
 import { type ReactNode, useId, useState } from "react";
-import { isLoopback } from "../../shell/state/loopback.ts";
-import { createDialog } from "../../tools/figure-export/export-dialog.tsx";
+import { isLoopback } from "../../state/loopback.ts";
+import { createDialog } from "../figure-export/export-dialog.tsx";
 import { Button } from "../widgets/button.tsx";
 import { embedCode } from "./embed-code.ts";
 import "./embed-dialog.css";

@@ -1,6 +1,6 @@
 /** The parts of a figure that a chapter and an embed share: the outcome above the picture, and the bar of controls. */
 import type { CSSProperties, ReactNode } from "react";
-import type { Lock } from "../../shell/state/display.ts";
+import type { Lock } from "../../state/display.ts";
 import type { TopicParts } from "../picture/contract.ts";
 import { OutcomeText } from "../picture/topic.tsx";
 import { Button, IconButton } from "../widgets/button.tsx";

@@ -4,10 +4,10 @@ import { act, cleanup, fireEvent, render, screen, waitFor, within } from "@testi
 import { expose } from "comlink";
 import { createRef, type ReactNode } from "react";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
+import { readResource } from "#api/node/resources.ts";
 import { openFigure } from "#testing/testkit/figure-run.ts";
-import { readResource } from "#worker/node/resources.ts";
 import { RunHost } from "#worker/run-host.ts";
-import { CATALOG_IDS, resolveLink } from "../../shell/state/session-address.ts";
+import { CATALOG_IDS, resolveLink } from "../../state/session-address.ts";
 import type { TopicInput, TopicParts } from "../picture/contract.ts";
 import { Picture } from "../picture/picture.tsx";
 import { embedCode } from "./embed-code.ts";
@@ -70,7 +70,7 @@ vi.mock("#worker/start-figure-worker.ts", () => ({
   },
 }));
 
-vi.mock("../../shell/navigation/use-page.tsx", () => ({
+vi.mock("../use-page.tsx", () => ({
   prefetchPage: () => undefined,
   loadTopic: async () => topicOf,
 }));

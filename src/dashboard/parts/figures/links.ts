@@ -1,11 +1,11 @@
 /** Links to what a figure shows. */
 
 import type { Parameters } from "#worker/protocol.ts";
-import { type Display, WHOLE_PAGE } from "../../shell/state/display.ts";
-import { uiStore } from "../../shell/state/hooks.ts";
-import { withEndCheck } from "../../shell/state/link-fields.ts";
-import type { Session } from "../../shell/state/session.ts";
-import { type Address, writeAddress } from "../../shell/state/url-state.ts";
+import { type Display, WHOLE_PAGE } from "../../state/display.ts";
+import { uiStore } from "../../state/hooks.ts";
+import { withEndCheck } from "../../state/link-fields.ts";
+import type { Session } from "../../state/session.ts";
+import { type Address, writeAddress } from "../../state/url-state.ts";
 import type { FigureMoment } from "./handle.ts";
 import type { FigureSpec } from "./spec.ts";
 

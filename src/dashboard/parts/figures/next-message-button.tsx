@@ -1,13 +1,13 @@
 /** "Next message" on the dashboard's run. A figure has the same button in its bar. */
 
 import { type ReactNode, useRef } from "react";
-import { useSession } from "../../shell/session-context.tsx";
-import { arriveAt } from "../../shell/state/arrival.ts";
-import { bindToRun } from "../../shell/state/bound-session.ts";
-import { runStore, uiStore } from "../../shell/state/hooks.ts";
-import { addMomentNotice } from "../../shell/state/moment-notice.ts";
-import type { RunState } from "../../shell/state/run-store.ts";
-import { isLocked } from "../../shell/state/ui-store.ts";
+import { arriveAt } from "../../state/arrival.ts";
+import { bindToRun } from "../../state/bound-session.ts";
+import { runStore, uiStore } from "../../state/hooks.ts";
+import { addMomentNotice } from "../../state/moment-notice.ts";
+import type { RunState } from "../../state/run-store.ts";
+import { useSession } from "../../state/session-context.tsx";
+import { isLocked } from "../../state/ui-store.ts";
 import type { Stepping } from "../picture/contract.ts";
 import { Button } from "../widgets/button.tsx";
 import { LOOKS_AHEAD_US, toNextMessage } from "./next-message.ts";

@@ -1,8 +1,8 @@
 /** A whole page of the dashboard as an embed, for a figure whose page has no picture. It is the host in `embed-host.ts`. */
 
 import { type ReactNode, use, useEffect, useRef } from "react";
-import { WHOLE_PAGE } from "../../shell/state/display.ts";
-import { type Address, writeAddress } from "../../shell/state/url-state.ts";
+import { WHOLE_PAGE } from "../../state/display.ts";
+import { type Address, writeAddress } from "../../state/url-state.ts";
 import { forwardRemoteKey } from "../presenter/use-remote-keys.ts";
 import { OnSlide, Presses } from "./clicker.ts";
 

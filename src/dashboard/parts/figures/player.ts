@@ -11,12 +11,12 @@
 import { createStore, type StoreApi } from "zustand/vanilla";
 import type { AssignsByView, RunAssigns } from "#worker/assigns/views.ts";
 import { loadCode } from "#worker/load-code.ts";
-import type { PageId } from "../../shell/navigation/index.ts";
-import { loadTopic } from "../../shell/navigation/use-page.tsx";
-import { failureOf } from "../../shell/state/arrival.ts";
-import { createDrawClock } from "../../shell/state/draw-clock.ts";
-import type { RunState } from "../../shell/state/run-store.ts";
+import { failureOf } from "../../state/arrival.ts";
+import { createDrawClock } from "../../state/draw-clock.ts";
+import type { PageId } from "../../state/navigation/index.ts";
+import type { RunState } from "../../state/run-store.ts";
 import type { StoryStep, TopicInput, TopicOf, TopicParts } from "../picture/contract.ts";
+import { loadTopic } from "../use-page.tsx";
 import { accepted, type Connection, show } from "./connection.ts";
 import { applyEffects, commandsTo, type Effect, type EffectTarget } from "./effects.ts";
 import type { FigureMoment } from "./handle.ts";

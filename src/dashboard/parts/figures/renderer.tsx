@@ -4,7 +4,7 @@ import { flushSync } from "react-dom";
 import { createRoot } from "react-dom/client";
 import { ensure } from "#beam/base/index.ts";
 import { startFigureWorker } from "#worker/start-figure-worker.ts";
-import { untilState } from "../../shell/state/arrival.ts";
+import { untilState } from "../../state/arrival.ts";
 import { IsOffScreen } from "../picture/motion.ts";
 import { PictureWidth } from "../picture/picture.tsx";
 import { accepted, type Connection, connect } from "./connection.ts";

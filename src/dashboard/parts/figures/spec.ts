@@ -2,8 +2,8 @@
 
 import { SCENARIO_OUTLINES } from "#catalog/outlines.ts";
 import type { InputRecord, Parameters } from "#worker/protocol.ts";
-import { firstPageOf, type PageId } from "../../shell/navigation/index.ts";
-import { DEFAULT_SEED } from "../../shell/state/session-address.ts";
+import { firstPageOf, type PageId } from "../../state/navigation/index.ts";
+import { DEFAULT_SEED } from "../../state/session-address.ts";
 
 export interface FigureSpec {
   readonly scenario: string;

@@ -1,6 +1,6 @@
 /** The button "Use this figure". Its menu is fetched at the first press. */
 import { type ReactNode, useRef, useState } from "react";
-import { lazyComponent } from "../../shell/loading/lazy-component.tsx";
+import { lazyComponent } from "../loading/lazy-component.tsx";
 import { Icon } from "../widgets/icon.tsx";
 import type { FigureSource } from "./handle.ts";
 

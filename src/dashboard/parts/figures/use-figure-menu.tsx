@@ -1,9 +1,9 @@
 /** The menu "Use this figure". */
 import type { ReactNode } from "react";
-import { withCode } from "../../shell/loading/retry.ts";
-import { EMBED_ENTRY, figureFileEntries } from "../../tools/figure-export/entries.ts";
+import { withCode } from "../../state/retry.ts";
 import { Menu, type MenuEntry } from "../aria/menu.tsx";
 import type { OverlayProps } from "../aria/popover.tsx";
+import { EMBED_ENTRY, figureFileEntries } from "../figure-export/entries.ts";
 import type { FigureSource } from "./handle.ts";
 import { dashboardLink, embedLink, openInNewTab } from "./links.ts";
 

@@ -1,7 +1,7 @@
 /** Shows a glossary term's definition above a list of the other terms. */
 
 import { useEffect, useRef } from "react";
-import { uiStore } from "../../shell/state/hooks.ts";
+import { uiStore } from "../../state/hooks.ts";
 import { IconButton } from "../widgets/button.tsx";
 import { Icon } from "../widgets/icon.tsx";
 import { useCloseOnBack } from "../widgets/use-close-on-back.ts";

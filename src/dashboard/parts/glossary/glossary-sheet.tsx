@@ -1,7 +1,7 @@
 /** Loads the glossary dialog when a term is first opened. */
 
-import { lazyComponent } from "../../shell/loading/lazy-component.tsx";
-import { uiStore, useUi } from "../../shell/state/hooks.ts";
+import { uiStore, useUi } from "../../state/hooks.ts";
+import { lazyComponent } from "../loading/lazy-component.tsx";
 
 const Dialog = lazyComponent(async () => (await import("./glossary-dialog.tsx")).GlossaryDialog, {
   subject: "The glossary",

@@ -1,7 +1,7 @@
 /** A sentence in which every word of the glossary is a button that explains it. */
 
 import { Fragment } from "react";
-import { uiStore } from "../../shell/state/hooks.ts";
+import { uiStore } from "../../state/hooks.ts";
 import { useGlossary } from "./use-glossary.ts";
 import "./terms.css";
 

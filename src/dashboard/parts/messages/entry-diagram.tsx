@@ -1,12 +1,12 @@
 /** The sequence diagram of what one console entry has caused. It fills its parent, and scrolls inside it. */
 
 import { type ReactNode, type RefObject, useEffect, useRef, useState } from "react";
-import { lazyComponent } from "../../shell/loading/lazy-component.tsx";
-import { withCode } from "../../shell/loading/retry.ts";
-import { useSession } from "../../shell/session-context.tsx";
-import { bindToRun } from "../../shell/state/bound-session.ts";
-import { runStore } from "../../shell/state/hooks.ts";
-import { FIGURE_FILES } from "../../tools/figure-export/entries.ts";
+import { bindToRun } from "../../state/bound-session.ts";
+import { runStore } from "../../state/hooks.ts";
+import { withCode } from "../../state/retry.ts";
+import { useSession } from "../../state/session-context.tsx";
+import { FIGURE_FILES } from "../figure-export/entries.ts";
+import { lazyComponent } from "../loading/lazy-component.tsx";
 import { SequenceDiagram } from "../sequence-diagram.tsx";
 import { useEntrySequence } from "./use-exchanges.ts";
 import "./entry-diagram.css";
@@ -74,7 +74,7 @@ function SaveButton({ holder }: { readonly holder: RefObject<HTMLElement | null>
   const save = (kind: "svg" | "png"): unknown =>
     withCode(
       "The export",
-      () => import("../../tools/figure-export/save-figure.ts"),
+      () => import("../figure-export/save-figure.ts"),
       ({ saveImage }) => {
         const { run } = runStore.getState().assigns;
         return run && saveImage(kind, [...(holder.current?.querySelectorAll("figure") ?? [])], run);

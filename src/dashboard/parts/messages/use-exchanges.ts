@@ -1,10 +1,10 @@
 /** Mounts the view of what console entries have caused. Any number of components share it. */
 import { useEffect } from "react";
 import type { ExchangesAssigns } from "#worker/assigns/sequence.ts";
-import { useSession } from "../../shell/session-context.tsx";
-import { runStore, useAssigns, useRun, useRunState } from "../../shell/state/hooks.ts";
-import { dropView } from "../../shell/state/run-store.ts";
-import type { Session } from "../../shell/state/session.ts";
+import { runStore, useAssigns, useRun, useRunState } from "../../state/hooks.ts";
+import { dropView } from "../../state/run-store.ts";
+import type { Session } from "../../state/session.ts";
+import { useSession } from "../../state/session-context.tsx";
 
 const NO_COUNTS: ExchangesAssigns["counts"] = {};
 

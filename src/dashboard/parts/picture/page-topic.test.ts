@@ -5,8 +5,8 @@ import { afterEach, expect, test } from "vitest";
 import { SUMMARIES } from "#catalog/summaries.ts";
 import { runFixture } from "#testing/testkit/assigns/run.ts";
 import { recordingSession } from "#testing/testkit/session-fixture.ts";
-import { uiStore } from "../../shell/state/hooks.ts";
-import { INITIAL_UI } from "../../shell/state/ui-store.ts";
+import { uiStore } from "../../state/hooks.ts";
+import { INITIAL_UI } from "../../state/ui-store.ts";
 import { endQuestion, useQuestion } from "./page-topic.tsx";
 
 const { question, preset } = SUMMARIES.find(({ id }) => id === "overload");

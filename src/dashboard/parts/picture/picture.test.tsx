@@ -3,8 +3,8 @@
 import { act, cleanup, fireEvent, render, screen } from "@testing-library/react";
 import { afterEach, expect, onTestFinished, test, vi } from "vitest";
 import { recordingSession } from "#testing/testkit/session-fixture.ts";
-import { SessionProvider } from "../../shell/session-context.tsx";
-import { runStore } from "../../shell/state/hooks.ts";
+import { runStore } from "../../state/hooks.ts";
+import { SessionProvider } from "../../state/session-context.tsx";
 import { Control } from "./control.tsx";
 import { betweenRims, pointOn } from "./geometry.ts";
 import { Flow, Token } from "./links.tsx";

@@ -1,6 +1,6 @@
 /** The top of a page: the outcome in one sentence, one primary button, and a picture. The rest is one click further. */
 import { type MouseEvent, type ReactNode, useEffect, useState } from "react";
-import { IncidentLine } from "../../shell/incident-line.tsx";
+import { IncidentLine } from "../incident-line.tsx";
 import type { TopicAction, TopicOutcome } from "./contract.ts";
 import { Badge, type Sign } from "./shapes.tsx";
 import { useExactPress } from "./use-exact-press.ts";

@@ -3,8 +3,8 @@
 import { act, cleanup, renderHook } from "@testing-library/react";
 import { afterEach, expect, test, vi } from "vitest";
 import { runFixture } from "#testing/testkit/assigns/run.ts";
-import { runStore } from "../../shell/state/hooks.ts";
-import { countOpenRequest, EMPTY_RUN } from "../../shell/state/run-store.ts";
+import { runStore } from "../../state/hooks.ts";
+import { countOpenRequest, EMPTY_RUN } from "../../state/run-store.ts";
 import { useEarlyPress } from "./use-early-press.ts";
 
 afterEach(() => {

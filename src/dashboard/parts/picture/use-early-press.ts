@@ -4,8 +4,8 @@
  * Invariant: a press never outlives its run. It is dropped when another run is opened, or this one is rewound to before the press.
  */
 import { useEffect, useState } from "react";
-import { runStore, useRunState } from "../../shell/state/hooks.ts";
-import { isSameRunAs, type RunState } from "../../shell/state/run-store.ts";
+import { runStore, useRunState } from "../../state/hooks.ts";
+import { isSameRunAs, type RunState } from "../../state/run-store.ts";
 import type { TopicAction } from "./contract.ts";
 
 const timeOf = ({ assigns }: RunState): number => assigns.run?.nowUs ?? 0;

@@ -3,10 +3,10 @@
 import { act, cleanup, renderHook } from "@testing-library/react";
 import { afterEach, expect, test } from "vitest";
 import { runFixture } from "#testing/testkit/assigns/run.ts";
-import { SessionContext } from "../../shell/session-context.tsx";
-import { runStore, uiStore } from "../../shell/state/hooks.ts";
-import { EMPTY_RUN } from "../../shell/state/run-store.ts";
-import type { Session } from "../../shell/state/session.ts";
+import { runStore, uiStore } from "../../state/hooks.ts";
+import { EMPTY_RUN } from "../../state/run-store.ts";
+import type { Session } from "../../state/session.ts";
+import { SessionContext } from "../../state/session-context.tsx";
 import { useExactPress } from "./use-exact-press.ts";
 
 afterEach(() => {

@@ -6,10 +6,10 @@
  */
 
 import { use, useEffect, useState } from "react";
-import { SessionContext } from "../../shell/session-context.tsx";
-import { runStore, uiStore, useRun } from "../../shell/state/hooks.ts";
-import { playIfPaused } from "../../shell/state/play-if-paused.ts";
-import { addNotice } from "../../shell/state/ui-store.ts";
+import { runStore, uiStore, useRun } from "../../state/hooks.ts";
+import { playIfPaused } from "../../state/play-if-paused.ts";
+import { SessionContext } from "../../state/session-context.tsx";
+import { addNotice } from "../../state/ui-store.ts";
 import type { TopicAction } from "./contract.ts";
 
 /**

@@ -1,7 +1,7 @@
 /** The dummy and linear baselines of a run on a user's table, for every page that shows a validation score. */
 import { useMemo } from "react";
 import type { TableBaselines } from "#ml/scoring/index.ts";
-import { useRun } from "../../shell/state/hooks.ts";
+import { useRun } from "../../state/hooks.ts";
 import type { TimeSeriesData } from "../time-series.tsx";
 
 export function useBaselines(): TableBaselines | undefined {

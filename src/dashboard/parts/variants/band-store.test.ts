@@ -5,12 +5,12 @@ import { afterEach, expect, test } from "vitest";
 import { readLossSeconds } from "#analysis/cluster/losses.ts";
 import { readBand } from "#analysis/variants/band.ts";
 import type { RunSpec } from "#analysis/variants/variation.ts";
+import { readResource } from "#api/node/resources.ts";
 import { installScenario } from "#api/user-code/install.ts";
 import { loadCode } from "#api/user-code/load.ts";
 import { sumBy } from "#beam/numeric/index.ts";
 import { provideScenario } from "#catalog/load-scenario.ts";
 import { CompareHost } from "#worker/compare-host.ts";
-import { readResource } from "#worker/node/resources.ts";
 import { openSpec } from "#worker/open-spec.ts";
 import { BandRunner } from "./band-store.ts";
 

@@ -2,8 +2,8 @@
 
 import { DAY } from "#analysis/variants/day.ts";
 import { SECOND_US } from "#beam/base/index.ts";
-import { firstPageOf } from "../../shell/navigation/index.ts";
-import type { Session } from "../../shell/state/session.ts";
+import { firstPageOf } from "../../state/navigation/index.ts";
+import type { Session } from "../../state/session.ts";
 
 export function playDay(session: Session): Promise<boolean> {
   const { scenario, seed, seconds } = DAY;

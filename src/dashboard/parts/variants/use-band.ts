@@ -7,10 +7,10 @@ import { omitInputs, type RunSpec } from "#analysis/variants/variation.ts";
 import { SECOND_US } from "#beam/base/index.ts";
 import type { ParameterValue } from "#beam/world/scenario.ts";
 import { loadCompare } from "#worker/load-compare.ts";
-import { useSession } from "../../shell/session-context.tsx";
-import { runStore } from "../../shell/state/hooks.ts";
-import { specOfHash } from "../../shell/state/run-spec.ts";
-import type { Session } from "../../shell/state/session.ts";
+import { runStore } from "../../state/hooks.ts";
+import { specOfHash } from "../../state/run-spec.ts";
+import type { Session } from "../../state/session.ts";
+import { useSession } from "../../state/session-context.tsx";
 import { BandRunner } from "./band-store.ts";
 import { loadRecording } from "./recording.ts";
 

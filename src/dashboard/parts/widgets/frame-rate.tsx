@@ -1,6 +1,6 @@
 /** Painted frames per second of a playing run. It is written directly to the DOM, because it changes too often for a React render. */
 import { type ReactNode, useRef } from "react";
-import { useRun } from "../../shell/state/hooks.ts";
+import { useRun } from "../../state/hooks.ts";
 import { useAnimationFrame } from "./use-animation-frame.ts";
 
 const EVERY_MS = 500;

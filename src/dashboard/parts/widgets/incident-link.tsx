@@ -1,6 +1,6 @@
 /** The way into an incident: an ordinary link, which can be copied and sent. Without a seed it leads to the next one. */
 import type { ReactNode } from "react";
-import { incidentHash } from "../../shell/state/incident-place.ts";
+import { incidentHash } from "../../state/incident-place.ts";
 
 interface IncidentLinkProps {
   readonly seed?: number;

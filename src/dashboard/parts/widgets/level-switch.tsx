@@ -1,6 +1,6 @@
 /** Selects the narration style, which also applies to the event log, causal chains and screen readers. */
 import type { Level } from "#worker/assigns/views.ts";
-import { uiStore, useUi } from "../../shell/state/hooks.ts";
+import { uiStore, useUi } from "../../state/hooks.ts";
 import "./level-switch.css";
 
 const LEVELS: readonly (readonly [Level, string])[] = [

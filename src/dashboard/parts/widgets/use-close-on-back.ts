@@ -1,6 +1,6 @@
 /** On a touch screen a menu or a dialog fills the page, so people expect Back to close it. */
 import { useEffect, useRef } from "react";
-import { openOverlays } from "../../shell/state/open-overlays.ts";
+import { openOverlays } from "../../state/open-overlays.ts";
 import { useMedia } from "./use-media.ts";
 
 export function useCloseOnBack(close: () => void, isOpen = true): void {

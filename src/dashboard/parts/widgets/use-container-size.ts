@@ -3,7 +3,7 @@
  * size and then again. The render for the first size is time-sliced.
  */
 import { type RefObject, startTransition, useLayoutEffect, useState } from "react";
-import { beginDrawing } from "../../shell/state/drawing.ts";
+import { beginDrawing } from "../../state/drawing.ts";
 
 interface Size {
   readonly width: number;

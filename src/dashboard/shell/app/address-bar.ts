@@ -5,8 +5,8 @@
  * browser reports the change a moment later and the app's own writes are delayed.
  */
 
-import { openOverlays } from "../state/open-overlays.ts";
-import { withPlainSeparators } from "../state/url-state.ts";
+import { openOverlays } from "../../state/open-overlays.ts";
+import { withPlainSeparators } from "../../state/url-state.ts";
 
 /**
  * Entries that the page itself made carry this state, followed by a colon and the id of their run; an address that a person

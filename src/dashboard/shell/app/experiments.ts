@@ -2,10 +2,10 @@
 
 import type { Client } from "#worker/client.ts";
 import { loadExperiments } from "#worker/load-experiments.ts";
+import { createExperimentActions } from "../../state/experiment-actions.ts";
+import { type ExperimentActions, experimentStore } from "../../state/experiment-store.ts";
+import { runStore, uiStore } from "../../state/hooks.ts";
 import { keepExperiments } from "../../tools/measure/saved-experiments.ts";
-import { createExperimentActions } from "../state/experiment-actions.ts";
-import { type ExperimentActions, experimentStore } from "../state/experiment-store.ts";
-import { runStore, uiStore } from "../state/hooks.ts";
 
 export function startExperiments(client: Client): ExperimentActions {
   const store = experimentStore;

@@ -1,5 +1,5 @@
 /** Offline support: registers the service worker, offers a new version when one is ready, and switches to it. */
-import { addNotice, type UiStore } from "../state/ui-store.ts";
+import { addNotice, type UiStore } from "../../state/ui-store.ts";
 
 const READY = "A new version of the app is available. Updating reopens the current run.";
 

@@ -3,9 +3,9 @@
 import { afterEach, describe, expect, test, vi } from "vitest";
 import { runFixture } from "#testing/testkit/assigns/run.ts";
 import { fakeStorage } from "#testing/testkit/local-storage.ts";
-import { createRunStore } from "../state/run-store.ts";
-import { createUiStore, INITIAL_UI } from "../state/ui-store.ts";
-import { unreadableStore } from "../storage/stored-record.ts";
+import { createRunStore } from "../../state/run-store.ts";
+import { unreadableStore } from "../../state/storage/stored-record.ts";
+import { createUiStore, INITIAL_UI } from "../../state/ui-store.ts";
 import { removePlaceholderWhenLive } from "./placeholder.ts";
 import { followPreferences } from "./preferences.ts";
 import { FIRST_LIVE_EVENT, markFirstLiveEvent } from "./start.tsx";

@@ -2,10 +2,11 @@
  * Removes the skeleton in index.html once the page behind it shows the run, or the reason why it cannot. On the landing
  * page the skeleton holds the prerendered first screen, whose focus, scroll positions and presses go to the live page.
  */
+
+import { afterPaint } from "../../state/after-paint.ts";
+import { whenDrawn } from "../../state/drawing.ts";
+import type { RunStore } from "../../state/run-store.ts";
 import { firstText } from "../palette/open-palette.ts";
-import { whenDrawn } from "../state/drawing.ts";
-import type { RunStore } from "../state/run-store.ts";
-import { afterPaint } from "./after-paint.ts";
 
 /** What tools/first-screen/show.js has recorded. */
 interface FirstScreen {

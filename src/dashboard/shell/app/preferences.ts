@@ -5,9 +5,9 @@
  */
 
 import { LEVELS } from "#analysis/narration/level.ts";
-import { INITIAL_UI, INSPECTOR_WIDTH, themeOf, type UiState, type UiStore } from "../state/ui-store.ts";
-import { changedFields } from "../storage/shared-store.ts";
-import { fieldsOf, isText, storedRecord } from "../storage/stored-record.ts";
+import { changedFields } from "../../state/storage/shared-store.ts";
+import { fieldsOf, isText, storedRecord } from "../../state/storage/stored-record.ts";
+import { INITIAL_UI, INSPECTOR_WIDTH, themeOf, type UiState, type UiStore } from "../../state/ui-store.ts";
 
 const DARK = "(prefers-color-scheme: dark)";
 

@@ -6,11 +6,11 @@
 
 import type { Client } from "#worker/client.ts";
 import { prefetchCode } from "#worker/load-code.ts";
-import { isInnerPage, randomId, setAtRisk, tabId } from "../saved/tab.ts";
-import type { RunState, RunStore } from "../state/run-store.ts";
-import type { Session } from "../state/session.ts";
-import type { ResumePoint } from "../state/session-address.ts";
-import { addNotice, type UiStore } from "../state/ui-store.ts";
+import type { RunState, RunStore } from "../../state/run-store.ts";
+import { isInnerPage, randomId, setAtRisk, tabId } from "../../state/saved/tab.ts";
+import type { Session } from "../../state/session.ts";
+import type { ResumePoint } from "../../state/session-address.ts";
+import { addNotice, type UiStore } from "../../state/ui-store.ts";
 import { entryState } from "./address-bar.ts";
 
 const STORAGE_KEY = "mabeam.resume";
@@ -74,7 +74,7 @@ export function keepRuns(session: Session, runStore: RunStore, uiStore: UiStore)
   let phase: "waiting" | "fetching" | "failed" = "waiting";
   const fetchSaver = async (): Promise<void> => {
     phase = "fetching";
-    const saver = await prefetchCode(() => import("../saved/saved-runs.ts"));
+    const saver = await prefetchCode(() => import("../../state/saved/saved-runs.ts"));
     if (saver === undefined) {
       phase = "failed";
       addEventListener("online", fetchSaver, { once: true });

@@ -8,9 +8,9 @@
  */
 import { LoadError, type LoadProblem, setLoadRecovery } from "#worker/load-code.ts";
 import { publishedVersion } from "#worker/published.ts";
-import { isTryingAgain, retryWaiting } from "../loading/retry.ts";
-import { uiStore } from "../state/hooks.ts";
-import { addNotice, withNotice } from "../state/ui-store.ts";
+import { uiStore } from "../../state/hooks.ts";
+import { isTryingAgain, retryWaiting } from "../../state/retry.ts";
+import { addNotice, withNotice } from "../../state/ui-store.ts";
 import { activateNewest, offerUpdate } from "./offline.ts";
 
 const LEFT_KEY = "mabeam.left-versions";

@@ -2,10 +2,10 @@
 
 import { describeOtherVersion } from "#beam/world/engine.ts";
 import { publishedVersion } from "#worker/published.ts";
-import { runStore, uiStore } from "../state/hooks.ts";
-import { addressOfHash } from "../state/run-spec.ts";
-import type { Session } from "../state/session.ts";
-import { addNotice } from "../state/ui-store.ts";
+import { runStore, uiStore } from "../../state/hooks.ts";
+import { addressOfHash } from "../../state/run-spec.ts";
+import type { Session } from "../../state/session.ts";
+import { addNotice } from "../../state/ui-store.ts";
 
 export function announceUpdate(session: Session): void {
   // A teacher's published folder has no manual, and its versions are those of the chapters.

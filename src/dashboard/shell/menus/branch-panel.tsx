@@ -3,12 +3,12 @@
 import { type FormEvent, type KeyboardEvent, useEffect, useRef, useState } from "react";
 import { pluralize } from "#beam/base/index.ts";
 import type { BranchAssigns, RecordingFacts, TimelineAssigns } from "#worker/assigns/views.ts";
+import { SavedNote } from "../../parts/saved-note.tsx";
 import { Button, IconButton } from "../../parts/widgets/button.tsx";
 import { Icon } from "../../parts/widgets/icon.tsx";
-import { SavedNote } from "../saved/saved-note.tsx";
-import { useSession } from "../session-context.tsx";
-import { useAssigns } from "../state/hooks.ts";
-import { noteDeliberateSave } from "../storage/persistence.ts";
+import { useAssigns } from "../../state/hooks.ts";
+import { useSession } from "../../state/session-context.tsx";
+import { noteDeliberateSave } from "../../state/storage/persistence.ts";
 import { branchWords } from "../strip-messages.ts";
 import "./branch-panel.css";
 

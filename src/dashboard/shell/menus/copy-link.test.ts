@@ -1,11 +1,11 @@
 // @vitest-environment happy-dom
 import { expect, test, vi } from "vitest";
 import { attach } from "#worker/attachments/attach.ts";
-import { withEndCheck } from "../state/link-fields.ts";
-import { readLinkFile } from "../state/link-files.ts";
-import { defaultAddress } from "../state/session-address.ts";
-import { createUiStore } from "../state/ui-store.ts";
-import { parseAddress, writeAddress } from "../state/url-state.ts";
+import { withEndCheck } from "../../state/link-fields.ts";
+import { readLinkFile } from "../../state/link-files.ts";
+import { defaultAddress } from "../../state/session-address.ts";
+import { createUiStore } from "../../state/ui-store.ts";
+import { parseAddress, writeAddress } from "../../state/url-state.ts";
 import { copyLink } from "./copy-link.ts";
 
 async function noticeFor(parameters) {

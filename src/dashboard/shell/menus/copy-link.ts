@@ -6,15 +6,15 @@ import { tryLoadCode } from "#worker/load-code.ts";
 import { isSessionRun } from "#worker/session-file.ts";
 import { codeIn } from "#worker/user-code.ts";
 import { formatTime } from "../../parts/widgets/format.ts";
-import type { CoursePlace } from "../state/course-place.ts";
-import { runStore } from "../state/hooks.ts";
-import { filesNotInLink } from "../state/link-files.ts";
-import { loopbackNote } from "../state/loopback.ts";
-import { packInputs } from "../state/packed-inputs.ts";
-import type { Session } from "../state/session.ts";
-import { defaultAddress } from "../state/session-address.ts";
-import { addNotice, type UiStore } from "../state/ui-store.ts";
-import { LINK_LENGTH_MAX, parseAddress } from "../state/url-state.ts";
+import type { CoursePlace } from "../../state/course-place.ts";
+import { runStore } from "../../state/hooks.ts";
+import { filesNotInLink } from "../../state/link-files.ts";
+import { loopbackNote } from "../../state/loopback.ts";
+import { packInputs } from "../../state/packed-inputs.ts";
+import type { Session } from "../../state/session.ts";
+import { defaultAddress } from "../../state/session-address.ts";
+import { addNotice, type UiStore } from "../../state/ui-store.ts";
+import { LINK_LENGTH_MAX, parseAddress } from "../../state/url-state.ts";
 import type { ProjectLink } from "./project-link.ts";
 
 const TOO_LONG =

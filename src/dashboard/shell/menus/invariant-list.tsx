@@ -1,13 +1,13 @@
 /** Every invariant of the run: how often it was checked, or when and how it was violated. */
 import { Fragment, type ReactNode } from "react";
 import type { InvariantLight } from "#worker/assigns/views.ts";
+import { EventLink } from "../../parts/event-link.tsx";
+import { LIGHT_ICONS, type Light, lightOf, summaryOf } from "../../parts/invariant-state.ts";
 import { IconButton } from "../../parts/widgets/button.tsx";
 import { formatTime } from "../../parts/widgets/format.ts";
 import { Icon } from "../../parts/widgets/icon.tsx";
 import { counted } from "../../parts/widgets/words.ts";
-import { EventLink } from "../event-link.tsx";
-import { LIGHT_ICONS, type Light, lightOf, summaryOf } from "../invariant-state.ts";
-import { useRun } from "../state/hooks.ts";
+import { useRun } from "../../state/hooks.ts";
 import "./invariant-list.css";
 
 /** Violations come first. */

@@ -3,9 +3,9 @@ import type { ReactNode } from "react";
 import { Menu } from "../../parts/aria/menu.tsx";
 import type { OverlayProps } from "../../parts/aria/popover.tsx";
 import { PHONE, useMedia } from "../../parts/widgets/use-media.ts";
-import { PAGE_ENTRIES } from "../navigation/index.ts";
-import { uiStore } from "../state/hooks.ts";
-import { setPage } from "../state/ui-store.ts";
+import { uiStore } from "../../state/hooks.ts";
+import { PAGE_ENTRIES } from "../../state/navigation/index.ts";
+import { setPage } from "../../state/ui-store.ts";
 import { useNavigation } from "../use-navigation.ts";
 
 export function PagesMenu(overlay: OverlayProps): ReactNode {

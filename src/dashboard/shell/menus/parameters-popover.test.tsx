@@ -11,9 +11,9 @@ import { SCENARIOS } from "#catalog/scenarios.ts";
 import { SUMMARIES } from "#catalog/summaries.ts";
 import { runFixture } from "#testing/testkit/assigns/run.ts";
 import { recordingSession } from "#testing/testkit/session-fixture.ts";
-import { SessionProvider } from "../session-context.tsx";
-import { runStore } from "../state/hooks.ts";
-import { EMPTY_RUN } from "../state/run-store.ts";
+import { runStore } from "../../state/hooks.ts";
+import { EMPTY_RUN } from "../../state/run-store.ts";
+import { SessionProvider } from "../../state/session-context.tsx";
 import { ParametersPopover } from "./parameters-popover.tsx";
 
 const SPECS: readonly ParameterSpec[] = [

@@ -17,16 +17,16 @@ import { type OverlayProps, Popover } from "../../parts/aria/popover.tsx";
 import { Form } from "../../parts/form.tsx";
 import type { Field } from "../../parts/form-fields.ts";
 import { Button } from "../../parts/widgets/button.tsx";
-import { useSession } from "../session-context.tsx";
 import {
   addedFeatures,
   type FeatureChoice,
   featureChoices,
   listOptionalFeatures,
   toggled,
-} from "../state/feature-choices.ts";
-import { useRun } from "../state/hooks.ts";
-import { SEED_MAX } from "../state/url-state.ts";
+} from "../../state/feature-choices.ts";
+import { useRun } from "../../state/hooks.ts";
+import { useSession } from "../../state/session-context.tsx";
+import { SEED_MAX } from "../../state/url-state.ts";
 import { useIsSeedHidden } from "./seed-field.tsx";
 import "./features.css";
 import "./panels.css";

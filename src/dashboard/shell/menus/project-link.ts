@@ -9,9 +9,9 @@ import { attach } from "#worker/attachments/attach.ts";
 import { describeLeftOutFiles } from "#worker/attachments/left-out-files.ts";
 import { storedBytes } from "#worker/attachments/store.ts";
 import { CODE_PARAMETER, codeIn } from "#worker/user-code.ts";
-import { writeLinkFiles } from "../state/link-files.ts";
-import type { Session } from "../state/session.ts";
-import type { Address } from "../state/url-state.ts";
+import { writeLinkFiles } from "../../state/link-files.ts";
+import type { Session } from "../../state/session.ts";
+import type { Address } from "../../state/url-state.ts";
 
 const FOR_TESTS = /\.ex$|(^|\/)(mix|config\/test|\w+_test|test_helper)\.exs$/;
 

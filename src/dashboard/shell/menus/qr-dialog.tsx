@@ -1,7 +1,8 @@
 /** A link as a QR code, large enough to scan from a projector. */
+
+import { createDialog } from "../../parts/figure-export/export-dialog.tsx";
 import { QrCode } from "../../parts/widgets/qr-code.tsx";
-import { createDialog } from "../../tools/figure-export/export-dialog.tsx";
-import { isLoopback } from "../state/loopback.ts";
+import { isLoopback } from "../../state/loopback.ts";
 import "./qr-dialog.css";
 
 export function showQrDialog(link: string): void {

@@ -11,15 +11,15 @@ import { MenuButton } from "../../parts/aria/menu-button.tsx";
 import { Button, IconButton } from "../../parts/widgets/button.tsx";
 import { Icon } from "../../parts/widgets/icon.tsx";
 import { counted } from "../../parts/widgets/words.ts";
-import { openPlayground } from "../open-playground.ts";
+import { openRunOnPage } from "../../state/bound-session.ts";
+import { writeCoursePlace } from "../../state/course-place.ts";
+import { useRun } from "../../state/hooks.ts";
+import type { Session } from "../../state/session.ts";
+import { useSession } from "../../state/session-context.tsx";
+import { openPlayground } from "../../tools/opening/open-playground.ts";
+import { isTemplate, openTemplate, TEMPLATES } from "../../tools/opening/templates.ts";
 import { openPalette } from "../palette/open-palette.ts";
-import { useSession } from "../session-context.tsx";
-import { openRunOnPage } from "../state/bound-session.ts";
-import { writeCoursePlace } from "../state/course-place.ts";
-import { useRun } from "../state/hooks.ts";
-import type { Session } from "../state/session.ts";
 import { SEARCHABLE_EXAMPLES } from "./example-projects.ts";
-import { isTemplate, openTemplate, TEMPLATES } from "./templates.ts";
 import "./scenario-gallery.css";
 
 /** A page of the platform that has a card of its own. */

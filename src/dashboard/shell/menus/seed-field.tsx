@@ -1,9 +1,9 @@
 /** The seed of the run. Typing another and pressing Enter restarts the run with it. */
 
-import { useSession } from "../session-context.tsx";
-import { partsOff } from "../state/display.ts";
-import { useRun, useUi } from "../state/hooks.ts";
-import { parseSeed } from "../state/url-state.ts";
+import { partsOff } from "../../state/display.ts";
+import { useRun, useUi } from "../../state/hooks.ts";
+import { useSession } from "../../state/session-context.tsx";
+import { parseSeed } from "../../state/url-state.ts";
 import { useDraft } from "./use-draft.ts";
 
 const HIDDEN_BY = ["seed", "lock-seed", "tools", "lock-tools"];

@@ -6,18 +6,18 @@ import { OF_FEATURES } from "#catalog/export-formats.ts";
 import { hasOwnTeam } from "#catalog/folders.ts";
 import { loadCode } from "#worker/load-code.ts";
 import type { MenuEntry, MenuGroup } from "../../parts/aria/menu.tsx";
-import { EMBED_ENTRY, FIGURE_FILES, type FigureFileKind } from "../../tools/figure-export/entries.ts";
-import { afterPaint } from "../app/after-paint.ts";
-import { chooseJournalFile } from "../journal-input.tsx";
-import { withCode } from "../loading/retry.ts";
-import { saveFile } from "../save-file.ts";
-import { openSavedWork } from "../saved/open-list.ts";
-import { setAtRisk } from "../saved/tab.ts";
-import type { CoursePlace } from "../state/course-place.ts";
-import { runStore, uiStore } from "../state/hooks.ts";
-import { listPrivateFiles } from "../state/link-files.ts";
-import type { Session } from "../state/session.ts";
-import { addNotice } from "../state/ui-store.ts";
+import { EMBED_ENTRY, FIGURE_FILES, type FigureFileKind } from "../../parts/figure-export/entries.ts";
+import { chooseJournalFile } from "../../parts/journal-input.tsx";
+import { saveFile } from "../../parts/save-file.ts";
+import { afterPaint } from "../../state/after-paint.ts";
+import type { CoursePlace } from "../../state/course-place.ts";
+import { runStore, uiStore } from "../../state/hooks.ts";
+import { listPrivateFiles } from "../../state/link-files.ts";
+import { withCode } from "../../state/retry.ts";
+import { openSavedWork } from "../../state/saved/open-list.ts";
+import { setAtRisk } from "../../state/saved/tab.ts";
+import type { Session } from "../../state/session.ts";
+import { addNotice } from "../../state/ui-store.ts";
 import { copyCourseLink, copyLink, type DeliverLink } from "./copy-link.ts";
 
 /** Resolves to the name of the saved file, or to null when there is none to report. */
@@ -186,7 +186,7 @@ async function saveRun(session: Session, format: string, includesPrivate?: boole
 }
 
 async function saveFigure(session: Session, kind: FigureFileKind): Promise<string | null> {
-  return (await loadCode(() => import("../../tools/figure-export/page-figure.ts"))).savePageFigure(
+  return (await loadCode(() => import("../../parts/figure-export/page-figure.ts"))).savePageFigure(
     kind,
     session,
   );
@@ -195,7 +195,7 @@ async function saveFigure(session: Session, kind: FigureFileKind): Promise<strin
 function embed(session: Session): Promise<void> {
   return withCode(
     "The embed code",
-    () => import("../../tools/figure-export/page-figure.ts"),
+    () => import("../../parts/figure-export/page-figure.ts"),
     ({ embedPage }) => embedPage(session),
   );
 }

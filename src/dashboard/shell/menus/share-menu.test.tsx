@@ -5,12 +5,12 @@ import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import { EXPORT_FORMATS, type FormatFacts } from "#analysis/exports/formats.ts";
 import { runFixture } from "#testing/testkit/assigns/run.ts";
 import { recordingSession } from "#testing/testkit/session-fixture.ts";
+import { runStore, uiStore } from "../../state/hooks.ts";
+import { EMPTY_RUN } from "../../state/run-store.ts";
+import type { Session } from "../../state/session.ts";
+import { SessionProvider } from "../../state/session-context.tsx";
+import { INITIAL_UI } from "../../state/ui-store.ts";
 import { PopoverButton } from "../popover-button.tsx";
-import { SessionProvider } from "../session-context.tsx";
-import { runStore, uiStore } from "../state/hooks.ts";
-import { EMPTY_RUN } from "../state/run-store.ts";
-import type { Session } from "../state/session.ts";
-import { INITIAL_UI } from "../state/ui-store.ts";
 
 await import("./index.tsx");
 

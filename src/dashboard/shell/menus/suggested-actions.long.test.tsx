@@ -8,7 +8,7 @@ import type { Run } from "#analysis/run/run.ts";
 import { SUMMARIES } from "#catalog/summaries.ts";
 import { readClients } from "#scenarios/serving/read-clients.ts";
 import { openLivePage } from "#testing/testkit/live-page.tsx";
-import { uiStore } from "../state/hooks.ts";
+import { uiStore } from "../../state/hooks.ts";
 
 /** What the world must show afterwards. `events` are those since the press, as name and data in one line. */
 type Effect = (after: { run: Run; events: readonly string[]; label: string; leader: string | null }) => void;

@@ -3,8 +3,8 @@ import { afterEach, expect, test } from "vitest";
 import { SUMMARIES } from "#catalog/summaries.ts";
 import { runFixture } from "#testing/testkit/assigns/run.ts";
 import { recordingSession } from "#testing/testkit/session-fixture.ts";
-import { runStore, uiStore } from "../state/hooks.ts";
-import { INITIAL_UI } from "../state/ui-store.ts";
+import { runStore, uiStore } from "../../state/hooks.ts";
+import { INITIAL_UI } from "../../state/ui-store.ts";
 import { searchOnlyEntries, TEACH, toolGroups } from "./tool-entries.ts";
 
 const FEATURES = [{ id: "serving", title: "Model serving", summary: "", isFixed: false }];

@@ -3,18 +3,18 @@
 import { hasOwnTeam } from "#catalog/folders.ts";
 import { canRunCode, publishedVersion } from "#worker/published.ts";
 import type { MenuEntry, MenuGroup } from "../../parts/aria/menu.tsx";
+import { openEvents } from "../../parts/event-link.tsx";
+import { compareStore, toggleCompare } from "../../state/compare-store.ts";
+import { partsOff } from "../../state/display.ts";
+import { listOptionalFeatures } from "../../state/feature-choices.ts";
+import { runStore, uiStore } from "../../state/hooks.ts";
+import { openCourse } from "../../state/open-course.ts";
+import { openDataDialog } from "../../state/open-data-dialog.ts";
+import { openLabs } from "../../state/open-labs.ts";
+import type { Session } from "../../state/session.ts";
+import { toggleBreak, toggleConsole, toggleTeach } from "../../state/ui-store.ts";
 import { toggleMeasure } from "../../tools/measure/measure-slot.tsx";
-import { openEvents } from "../event-link.tsx";
-import { openDataDialog } from "../open-data-dialog.ts";
-import { openPlayground } from "../open-playground.ts";
-import { compareStore, toggleCompare } from "../state/compare-store.ts";
-import { partsOff } from "../state/display.ts";
-import { listOptionalFeatures } from "../state/feature-choices.ts";
-import { runStore, uiStore } from "../state/hooks.ts";
-import { openCourse } from "../state/open-course.ts";
-import { openLabs } from "../state/open-labs.ts";
-import type { Session } from "../state/session.ts";
-import { toggleBreak, toggleConsole, toggleTeach } from "../state/ui-store.ts";
+import { openPlayground } from "../../tools/opening/open-playground.ts";
 import type { OverlayName } from "./index.tsx";
 
 function popover(name: OverlayName, title: string, description: string): MenuEntry {

@@ -2,8 +2,8 @@
 import type { ReactNode } from "react";
 import { Menu, type MenuGroup } from "../../parts/aria/menu.tsx";
 import type { OverlayProps } from "../../parts/aria/popover.tsx";
-import { useSession } from "../session-context.tsx";
-import { useUi } from "../state/hooks.ts";
+import { useUi } from "../../state/hooks.ts";
+import { useSession } from "../../state/session-context.tsx";
 import { shareGroups } from "./share-entries.ts";
 import { COURSE, DASHBOARD, galleryEntries, TEACH, toolGroups } from "./tool-entries.ts";
 

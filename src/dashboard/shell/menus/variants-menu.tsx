@@ -3,8 +3,8 @@ import type { ReactNode } from "react";
 import { placeOf, scenariosOf } from "#catalog/gallery.ts";
 import { Menu } from "../../parts/aria/menu.tsx";
 import type { OverlayProps } from "../../parts/aria/popover.tsx";
-import { useSession } from "../session-context.tsx";
-import { useRun } from "../state/hooks.ts";
+import { useRun } from "../../state/hooks.ts";
+import { useSession } from "../../state/session-context.tsx";
 
 export function VariantsMenu(overlay: OverlayProps): ReactNode {
   const session = useSession();

@@ -18,15 +18,15 @@ import type { Action } from "#worker/protocol.ts";
 import { canRunCode } from "#worker/published.ts";
 import { useGlossary } from "../../parts/glossary/use-glossary.ts";
 import { counted } from "../../parts/widgets/words.ts";
-import { pagesOf } from "../navigation/index.ts";
+import { runStore, uiStore, useRun, useRunState } from "../../state/hooks.ts";
+import { pagesOf } from "../../state/navigation/index.ts";
+import { openCourse } from "../../state/open-course.ts";
+import { openLabs } from "../../state/open-labs.ts";
+import { playIfPaused } from "../../state/play-if-paused.ts";
+import { dropView, type RunState } from "../../state/run-store.ts";
+import { useSession } from "../../state/session-context.tsx";
 import { loadIndex } from "../search/load-index.ts";
 import { type Hit, search, type TextIndex } from "../search/text-index.ts";
-import { useSession } from "../session-context.tsx";
-import { runStore, uiStore, useRun, useRunState } from "../state/hooks.ts";
-import { openCourse } from "../state/open-course.ts";
-import { openLabs } from "../state/open-labs.ts";
-import { playIfPaused } from "../state/play-if-paused.ts";
-import { dropView, type RunState } from "../state/run-store.ts";
 import {
   type Command,
   commandsOf,

@@ -6,12 +6,12 @@ import { EXPORT_FORMATS } from "#analysis/exports/formats.ts";
 import { matching } from "#analysis/search/match.ts";
 import { assignsFixture } from "#testing/testkit/assigns/all.ts";
 import { recordingSession } from "#testing/testkit/session-fixture.ts";
+import { runStore, uiStore } from "../../state/hooks.ts";
+import { EMPTY_RUN } from "../../state/run-store.ts";
+import { SessionProvider } from "../../state/session-context.tsx";
+import { INITIAL_UI } from "../../state/ui-store.ts";
 import { writeIndex } from "../search/text-index.ts";
-import { SessionProvider } from "../session-context.tsx";
 import { SHORTCUTS } from "../shortcuts.ts";
-import { runStore, uiStore } from "../state/hooks.ts";
-import { EMPTY_RUN } from "../state/run-store.ts";
-import { INITIAL_UI } from "../state/ui-store.ts";
 import { commandsOf, typedCommands } from "./command.ts";
 import { PaletteDialog } from "./palette-dialog.tsx";
 

@@ -5,9 +5,9 @@ import { afterAll, beforeAll, expect, test } from "vitest";
 import { matching } from "#analysis/search/match.ts";
 import { assignsFixture } from "#testing/testkit/assigns/all.ts";
 import { recordingSession } from "#testing/testkit/session-fixture.ts";
+import { runStore, uiStore } from "../../state/hooks.ts";
+import { EMPTY_RUN } from "../../state/run-store.ts";
 import { readIndex, writeIndex } from "../search/text-index.ts";
-import { runStore, uiStore } from "../state/hooks.ts";
-import { EMPTY_RUN } from "../state/run-store.ts";
 import { commandsOf } from "./command.ts";
 import { resultsFor, useFetchedCommands } from "./palette-dialog.tsx";
 

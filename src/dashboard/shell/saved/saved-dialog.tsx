@@ -3,33 +3,40 @@
 import { type ReactNode, useCallback, useEffect, useId, useRef, useState } from "react";
 import { useStore } from "zustand";
 import { fileNameOf } from "#beam/world/attachments.ts";
+import { saveFile } from "../../parts/save-file.ts";
 import { Button, IconButton } from "../../parts/widgets/button.tsx";
 import { Icon } from "../../parts/widgets/icon.tsx";
 import { useCloseOnBack } from "../../parts/widgets/use-close-on-back.ts";
 import { counted } from "../../parts/widgets/words.ts";
-import { toggleMeasure } from "../../tools/measure/measure-slot.tsx";
-import { openDataDialog } from "../open-data-dialog.ts";
-import { saveFile } from "../save-file.ts";
-import { useSession } from "../session-context.tsx";
-import { bindToRun } from "../state/bound-session.ts";
-import { compareStore } from "../state/compare-store.ts";
-import { experimentStore } from "../state/experiment-store.ts";
-import { runStore, uiStore, useUi } from "../state/hooks.ts";
-import type { Session } from "../state/session.ts";
-import { persistenceStore, requestPersistence } from "../storage/persistence.ts";
+import { bindToRun } from "../../state/bound-session.ts";
+import { compareStore } from "../../state/compare-store.ts";
+import { experimentStore } from "../../state/experiment-store.ts";
+import { runStore, uiStore, useUi } from "../../state/hooks.ts";
+import { openDataDialog } from "../../state/open-data-dialog.ts";
+import { requestData } from "../../state/saved/data-requests.ts";
+import { type Item, type ItemKind, isMeasurement, type RunData } from "../../state/saved/items.ts";
+import { chosenMeasurement } from "../../state/saved/measurements.ts";
+import {
+  adoptItem,
+  deleteWork,
+  type ListEntry,
+  listWork,
+  retrySaving,
+  type WorkList,
+} from "../../state/saved/saved-work.ts";
+import { markRunSaved, tabId } from "../../state/saved/tab.ts";
+import type { Session } from "../../state/session.ts";
+import { useSession } from "../../state/session-context.tsx";
+import { persistenceStore, requestPersistence } from "../../state/storage/persistence.ts";
 import {
   deleteUnreadable,
   refreshUnreadable,
   type Unreadable,
   unreadableStore,
-} from "../storage/stored-record.ts";
-import { requestData } from "./data-requests.ts";
+} from "../../state/storage/stored-record.ts";
+import { toggleMeasure } from "../../tools/measure/measure-slot.tsx";
 import { DeleteButton } from "./delete-button.tsx";
-import { type Item, type ItemKind, isMeasurement, type RunData } from "./items.ts";
-import { chosenMeasurement } from "./measurements.ts";
 import { PersistenceText } from "./persistence-text.tsx";
-import { adoptItem, deleteWork, type ListEntry, listWork, retrySaving, type WorkList } from "./saved-work.ts";
-import { markRunSaved, tabId } from "./tab.ts";
 import "./saved-dialog.css";
 
 const KINDS: Readonly<Record<ItemKind, string>> = {

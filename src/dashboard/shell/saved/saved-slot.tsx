@@ -1,7 +1,7 @@
 /** Shows the list of saved work, which is fetched when it is first opened. */
 import type { ReactNode } from "react";
-import { lazyComponent } from "../loading/lazy-component.tsx";
-import { uiStore, useUi } from "../state/hooks.ts";
+import { lazyComponent } from "../../parts/loading/lazy-component.tsx";
+import { uiStore, useUi } from "../../state/hooks.ts";
 
 const SavedDialog = lazyComponent(async () => (await import("./saved-dialog.tsx")).SavedDialog, {
   subject: "The list of saved work",

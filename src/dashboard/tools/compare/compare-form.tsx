@@ -5,12 +5,12 @@ import { defaultsOf } from "#beam/world/parameter-defaults.ts";
 import { hasOwnTeam } from "#catalog/folders.ts";
 import type { ActiveFeature, TimelineAssigns } from "#worker/assigns/views.ts";
 import type { RunSpec, Variations } from "#worker/compare-protocol.ts";
-import { inputTitle } from "../../shell/state/compare-messages.ts";
-import { useCompare } from "../../shell/state/compare-store.ts";
-import { addedFeatures, featureChoices, toggled } from "../../shell/state/feature-choices.ts";
-import { runStore, useAssigns, useRun } from "../../shell/state/hooks.ts";
-import { parseSeed } from "../../shell/state/url-state.ts";
-import type { ComparisonActions } from "./use-comparison.ts";
+import { inputTitle } from "../../state/compare-messages.ts";
+import { useCompare } from "../../state/compare-store.ts";
+import { addedFeatures, featureChoices, toggled } from "../../state/feature-choices.ts";
+import { runStore, useAssigns, useRun } from "../../state/hooks.ts";
+import { parseSeed } from "../../state/url-state.ts";
+import type { ComparisonActions } from "../../state/use-comparison.ts";
 
 export function CompareForm({ comparison }: { readonly comparison: ComparisonActions }) {
   const choices = useCompare((state) => state.choices);

@@ -23,19 +23,19 @@ import { formatNumber, formatTime } from "../../parts/widgets/format.ts";
 import { Icon } from "../../parts/widgets/icon.tsx";
 import { usePanelFocus } from "../../parts/widgets/panel-focus.ts";
 import { counted } from "../../parts/widgets/words.ts";
-import { useSession } from "../../shell/session-context.tsx";
-import { inputTitle, type SpecDifference, specDifferences } from "../../shell/state/compare-messages.ts";
+import { inputTitle, type SpecDifference, specDifferences } from "../../state/compare-messages.ts";
 import {
   type CompareStage,
   compareStore,
   toggleGhosts,
   toggleSideBySide,
   useCompare,
-} from "../../shell/state/compare-store.ts";
-import { uiStore, useRun } from "../../shell/state/hooks.ts";
+} from "../../state/compare-store.ts";
+import { uiStore, useRun } from "../../state/hooks.ts";
+import { useSession } from "../../state/session-context.tsx";
+import { type ComparisonActions, useComparison } from "../../state/use-comparison.ts";
 import { CompareForm } from "./compare-form.tsx";
 import { SideBySide } from "./side-by-side.tsx";
-import { type ComparisonActions, useComparison } from "./use-comparison.ts";
 import "./compare.css";
 
 const close = () => compareStore.setState({ isOpen: false });

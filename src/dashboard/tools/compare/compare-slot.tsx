@@ -1,9 +1,9 @@
 /** Shows Compare in front of the page, and fetches it when it is first opened. A reload opens it again. */
 import { useEffect } from "react";
-import { lazyComponent } from "../../shell/loading/lazy-component.tsx";
-import { recall } from "../../shell/saved/tab.ts";
-import { compareStore, toggleCompare, useCompare } from "../../shell/state/compare-store.ts";
-import { useRun } from "../../shell/state/hooks.ts";
+import { lazyComponent } from "../../parts/loading/lazy-component.tsx";
+import { compareStore, toggleCompare, useCompare } from "../../state/compare-store.ts";
+import { useRun } from "../../state/hooks.ts";
+import { recall } from "../../state/saved/tab.ts";
 
 const ComparePanel = lazyComponent(async () => (await import("./compare-panel.tsx")).ComparePanel, {
   subject: "Compare",

@@ -9,13 +9,13 @@ import type { CompareFacts, DivergenceFacts } from "#worker/compare-protocol.ts"
 import { type ChartData, LINEAR_FROM_ZERO } from "../../parts/charts/chart-types.ts";
 import { withGhost } from "../../parts/charts/ghost.ts";
 import { SeriesChart } from "../../parts/charts/series-chart.tsx";
-import { SessionProvider } from "../../shell/session-context.tsx";
-import { compareStore, NO_COMPARISON } from "../../shell/state/compare-store.ts";
-import { runStore } from "../../shell/state/hooks.ts";
-import { EMPTY_RUN } from "../../shell/state/run-store.ts";
+import { compareStore, NO_COMPARISON } from "../../state/compare-store.ts";
+import { runStore } from "../../state/hooks.ts";
+import { EMPTY_RUN } from "../../state/run-store.ts";
+import { SessionProvider } from "../../state/session-context.tsx";
+import { migrateVariation } from "../../state/use-comparison.ts";
 import { choiceGroups, otherBranches, suggestedValue, variationOf, wordsFor } from "./compare-form.tsx";
 import { ComparePanel, changeText, DifferenceTable, DivergenceNote, relativeText } from "./compare-panel.tsx";
-import { migrateVariation } from "./use-comparison.ts";
 
 afterEach(() => {
   cleanup();

@@ -1,7 +1,7 @@
 /** The keys that act anywhere in a console. */
 import type { KeyboardEvent } from "react";
 import type { ConsoleAssigns } from "#worker/assigns/console.ts";
-import type { Session } from "../../shell/state/session.ts";
+import type { Session } from "../../state/session.ts";
 import { interrupt } from "./give-input.ts";
 
 export function handleConsoleKey(

@@ -3,11 +3,11 @@
 import { entriesOfPaste } from "#elixir/console/pasted-transcript.ts";
 import { bindNames, callsPlatform, listFreeNames, removeFences } from "#elixir/console/platform-code.ts";
 import type { Action, Transport } from "#worker/protocol.ts";
-import { approveLines } from "../../shell/state/approved-lines.ts";
-import { arriveAt } from "../../shell/state/arrival.ts";
-import { bindToRun } from "../../shell/state/bound-session.ts";
-import { runStore } from "../../shell/state/hooks.ts";
-import type { Session } from "../../shell/state/session.ts";
+import { approveLines } from "../../state/approved-lines.ts";
+import { arriveAt } from "../../state/arrival.ts";
+import { bindToRun } from "../../state/bound-session.ts";
+import { runStore } from "../../state/hooks.ts";
+import type { Session } from "../../state/session.ts";
 import { consoleStore } from "./console-store.ts";
 import { addToHistory } from "./history.ts";
 import { runOnLandingRun } from "./landing-console.ts";

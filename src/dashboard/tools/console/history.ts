@@ -1,5 +1,5 @@
 /** The entries that the user has run, oldest first. They are kept in local storage, which all tabs share. */
-import { isText, storedRecord, validItems } from "../../shell/storage/stored-record.ts";
+import { isText, storedRecord, validItems } from "../../state/storage/stored-record.ts";
 
 const record = storedRecord("mabeam.console.history", (json) => validItems<string>(json, isText));
 const ENTRIES_MAX = 200;

@@ -6,12 +6,12 @@ import {
   PLATFORM_CODE_AT_US,
   removeFences,
 } from "#elixir/console/platform-code.ts";
-import { firstPageOf } from "../../shell/navigation/index.ts";
-import { approveLines } from "../../shell/state/approved-lines.ts";
-import { uiStore } from "../../shell/state/hooks.ts";
-import type { Session } from "../../shell/state/session.ts";
-import { defaultAddress, LANDING_RUN } from "../../shell/state/session-address.ts";
-import { isLocked } from "../../shell/state/ui-store.ts";
+import { approveLines } from "../../state/approved-lines.ts";
+import { uiStore } from "../../state/hooks.ts";
+import { firstPageOf } from "../../state/navigation/index.ts";
+import type { Session } from "../../state/session.ts";
+import { defaultAddress, LANDING_RUN } from "../../state/session-address.ts";
+import { isLocked } from "../../state/ui-store.ts";
 import { consoleStore } from "./console-store.ts";
 
 const NODE = "n1";

@@ -2,7 +2,7 @@
 import type { ReactNode } from "react";
 import { Button } from "../../parts/widgets/button.tsx";
 import { formatTime } from "../../parts/widgets/format.ts";
-import type { LineOffer } from "../../shell/state/ui-store.ts";
+import type { LineOffer } from "../../state/ui-store.ts";
 
 /** Control and format characters, which could hide or reorder what the reader sees. */
 const INVISIBLE = /(?![\n\t])[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/gu;

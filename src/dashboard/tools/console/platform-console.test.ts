@@ -3,8 +3,8 @@
 
 import { expect, test, vi } from "vitest";
 import { openLivePage } from "#testing/testkit/live-page.tsx";
-import { runStore, uiStore } from "../../shell/state/hooks.ts";
-import { countOpenRequest } from "../../shell/state/run-store.ts";
+import { runStore, uiStore } from "../../state/hooks.ts";
+import { countOpenRequest } from "../../state/run-store.ts";
 import { ROADMAP_SNIPPETS } from "../playground/roadmap-code.ts";
 import { runOnPlatform } from "./platform-console.ts";
 

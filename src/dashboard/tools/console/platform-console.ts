@@ -2,12 +2,12 @@
 
 import { entriesOfPaste } from "#elixir/console/pasted-transcript.ts";
 import { callsPlatform, PLATFORM_CODE_AT_US } from "#elixir/console/platform-code.ts";
-import { pagesOf } from "../../shell/navigation/index.ts";
-import { untilState } from "../../shell/state/arrival.ts";
-import { runStore, uiStore } from "../../shell/state/hooks.ts";
-import { isSameRunAs, type RunState } from "../../shell/state/run-store.ts";
-import type { Session } from "../../shell/state/session.ts";
-import { isLocked, setPage, setParams } from "../../shell/state/ui-store.ts";
+import { untilState } from "../../state/arrival.ts";
+import { runStore, uiStore } from "../../state/hooks.ts";
+import { pagesOf } from "../../state/navigation/index.ts";
+import { isSameRunAs, type RunState } from "../../state/run-store.ts";
+import type { Session } from "../../state/session.ts";
+import { isLocked, setPage, setParams } from "../../state/ui-store.ts";
 import { evaluateAtEnd } from "./give-input.ts";
 import { findProposedVariable, runOnLandingRun } from "./landing-console.ts";
 

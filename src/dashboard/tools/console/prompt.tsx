@@ -20,7 +20,7 @@ import { isIncomplete } from "#elixir/console/incomplete.ts";
 import { entriesOfPaste } from "#elixir/console/pasted-transcript.ts";
 import { Button, IconButton } from "../../parts/widgets/button.tsx";
 import { Icon } from "../../parts/widgets/icon.tsx";
-import { useSession } from "../../shell/session-context.tsx";
+import { useSession } from "../../state/session-context.tsx";
 import { consoleStore } from "./console-store.ts";
 import { readHistory } from "./history.ts";
 

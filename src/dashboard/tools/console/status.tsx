@@ -5,11 +5,11 @@ import type { ConsoleAssigns } from "#worker/assigns/console.ts";
 import { keepParts } from "#worker/keep-offline.ts";
 import { isLoadFailure, NOT_LOADED } from "#worker/load-code.ts";
 import type { Reply } from "#worker/protocol.ts";
+import { LoadFailure } from "../../parts/loading/load-failure.tsx";
 import { Button } from "../../parts/widgets/button.tsx";
-import { LoadFailure } from "../../shell/loading/load-failure.tsx";
-import { awaitRetry } from "../../shell/loading/retry.ts";
-import { useSession } from "../../shell/session-context.tsx";
-import { runStore, useRun, useRunState } from "../../shell/state/hooks.ts";
+import { runStore, useRun, useRunState } from "../../state/hooks.ts";
+import { awaitRetry } from "../../state/retry.ts";
+import { useSession } from "../../state/session-context.tsx";
 import { interrupt } from "./give-input.ts";
 
 /** An entry that answers sooner does not make the status flash. */

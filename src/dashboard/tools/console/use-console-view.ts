@@ -2,9 +2,9 @@
 import { useEffect } from "react";
 import { useStore } from "zustand";
 import type { ConsoleAssigns } from "#worker/assigns/console.ts";
-import { useSession } from "../../shell/session-context.tsx";
-import { runStore, useRun, useRunState } from "../../shell/state/hooks.ts";
-import { dropView } from "../../shell/state/run-store.ts";
+import { runStore, useRun, useRunState } from "../../state/hooks.ts";
+import { dropView } from "../../state/run-store.ts";
+import { useSession } from "../../state/session-context.tsx";
 import { consoleStore } from "./console-store.ts";
 
 export function useConsoleView(examples: boolean, isShown = true): ConsoleAssigns | undefined {

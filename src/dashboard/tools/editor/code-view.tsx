@@ -7,8 +7,8 @@ import { Decoration, EditorView, keymap } from "@codemirror/view";
 import { tags } from "@lezer/highlight";
 import { basicSetup } from "codemirror";
 import { type ReactNode, useEffect, useRef } from "react";
-import { useUi } from "../../shell/state/hooks.ts";
-import { themeOf } from "../../shell/state/ui-store.ts";
+import { useUi } from "../../state/hooks.ts";
+import { themeOf } from "../../state/ui-store.ts";
 import type { Mark } from "./error-places.ts";
 
 export interface Place {

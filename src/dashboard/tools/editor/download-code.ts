@@ -3,10 +3,10 @@
 import { leaveOutIgnoredFiles } from "#beam/world/private-files.ts";
 import { describeLeftOutFiles } from "#worker/attachments/left-out-files.ts";
 import type { UserCode } from "#worker/user-code.ts";
-import { saveFile } from "../../shell/save-file.ts";
-import { uiStore } from "../../shell/state/hooks.ts";
-import { addNotice } from "../../shell/state/ui-store.ts";
-import { noteDeliberateSave } from "../../shell/storage/persistence.ts";
+import { saveFile } from "../../parts/save-file.ts";
+import { uiStore } from "../../state/hooks.ts";
+import { noteDeliberateSave } from "../../state/storage/persistence.ts";
+import { addNotice } from "../../state/ui-store.ts";
 
 export function downloadCode({ fileName, text }: UserCode): void {
   const save = (content: string): void => saveFile(fileName, new Blob([content], { type: "text/plain" }));

@@ -4,7 +4,7 @@ import { act, cleanup, fireEvent, render, screen } from "@testing-library/react"
 import { afterEach, expect, test, vi } from "vitest";
 import { recordingSession } from "#testing/testkit/session-fixture.ts";
 import { attachmentOf } from "#worker/attachments/reference.ts";
-import { SessionProvider } from "../../shell/session-context.tsx";
+import { SessionProvider } from "../../state/session-context.tsx";
 import { Draft } from "./draft-editor.tsx";
 import { diagnoseDraft, runDraft } from "./run-draft.ts";
 import { runElixir } from "./run-elixir.ts";

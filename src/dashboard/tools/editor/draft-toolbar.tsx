@@ -4,8 +4,8 @@ import { type ReactNode, useRef } from "react";
 import { useStore } from "zustand";
 import { publishedVersion } from "#worker/published.ts";
 import { Button } from "../../parts/widgets/button.tsx";
-import { uiStore } from "../../shell/state/hooks.ts";
-import { addNotice } from "../../shell/state/ui-store.ts";
+import { uiStore } from "../../state/hooks.ts";
+import { addNotice } from "../../state/ui-store.ts";
 import { downloadCode } from "./download-code.ts";
 import {
   deleteDraft,

@@ -11,9 +11,8 @@ import { fileNameOf } from "#beam/world/attachments.ts";
 import { storedBytes } from "#worker/attachments/store.ts";
 import { exampleProject } from "#worker/diagnosis/examples.ts";
 import { EXAMPLE_PROJECTS } from "#worker/user-code.ts";
-import { recall, remember } from "../../shell/saved/tab.ts";
-import { runStore, uiStore } from "../../shell/state/hooks.ts";
-import { addNotice } from "../../shell/state/ui-store.ts";
+import { runStore, uiStore } from "../../state/hooks.ts";
+import { recall, remember } from "../../state/saved/tab.ts";
 import {
   followOtherTabs,
   keysWith,
@@ -23,7 +22,8 @@ import {
   removeText,
   unsavedStore,
   writeText,
-} from "../../shell/storage/stored-text.ts";
+} from "../../state/storage/stored-text.ts";
+import { addNotice } from "../../state/ui-store.ts";
 import type { Mark } from "./error-places.ts";
 import { EXTENSIONS, type Language, languageOf } from "./languages.ts";
 

@@ -5,10 +5,10 @@ import { isTestFile } from "#elixir/project/files.ts";
 import { withTests } from "#worker/diagnosis/projects.ts";
 import type { UserCode } from "#worker/user-code.ts";
 import type { MenuEntry } from "../../parts/aria/menu.tsx";
-import { uiStore } from "../../shell/state/hooks.ts";
-import { itemOfEntry } from "../../shell/state/project-files.ts";
-import type { Session } from "../../shell/state/session.ts";
-import { importTree } from "../../shell/state/tree-import.ts";
+import { uiStore } from "../../state/hooks.ts";
+import { itemOfEntry } from "../../state/project-files.ts";
+import type { Session } from "../../state/session.ts";
+import { importTree } from "../../state/tree-import.ts";
 import { diagnoseDraft, type RunResult, runDraft } from "./run-draft.ts";
 import { runBesideEditor } from "./run-elixir.ts";
 

@@ -3,6 +3,7 @@
 import { type ReactNode, useMemo } from "react";
 import { useStore } from "zustand";
 import { fileNameOf } from "#beam/world/attachments.ts";
+import { useRunState } from "../../state/hooks.ts";
 import {
   findOwnSolution,
   hasUnsavedLabWork,
@@ -11,9 +12,8 @@ import {
   noteOwnSolution,
   type OwnSolution,
   recordOf,
-} from "../../shell/saved/lab-storage.ts";
-import { useRunState } from "../../shell/state/hooks.ts";
-import { unsavedStore } from "../../shell/storage/stored-text.ts";
+} from "../../state/saved/lab-storage.ts";
+import { unsavedStore } from "../../state/storage/stored-text.ts";
 import { Draft } from "./draft-editor.tsx";
 import type { Runner } from "./elixir-steps.ts";
 import { repeatLabRun } from "./run-draft.ts";

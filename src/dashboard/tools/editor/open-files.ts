@@ -9,14 +9,14 @@ import { projectIn } from "#worker/diagnosis/projects.ts";
 import { tryLoadCode } from "#worker/load-code.ts";
 import { sourceFileName } from "#worker/session-file.ts";
 import type { UserCode } from "#worker/user-code.ts";
-import { openPlayground } from "../../shell/open-playground.ts";
-import { findOwnSolution } from "../../shell/saved/lab-storage.ts";
-import { runStore, uiStore } from "../../shell/state/hooks.ts";
-import { type Item, itemsOfFiles, readProject } from "../../shell/state/project-files.ts";
-import { watchRun } from "../../shell/state/run-store.ts";
-import { addNotice, dismissNotice } from "../../shell/state/ui-store.ts";
-import { noteDeliberateSave } from "../../shell/storage/persistence.ts";
+import { runStore, uiStore } from "../../state/hooks.ts";
+import { type Item, itemsOfFiles, readProject } from "../../state/project-files.ts";
+import { watchRun } from "../../state/run-store.ts";
+import { findOwnSolution } from "../../state/saved/lab-storage.ts";
+import { noteDeliberateSave } from "../../state/storage/persistence.ts";
+import { addNotice, dismissNotice } from "../../state/ui-store.ts";
 import { NOTEBOOK_ENDING, whyNotebookTooLarge } from "../notebook/notebook-file.ts";
+import { openPlayground } from "../opening/open-playground.ts";
 import {
   draftStore,
   importDraft,
@@ -71,7 +71,7 @@ async function readElixir(items: readonly Item[]): Promise<Result<UserCode>> {
   const project = await readProject(items);
   if (!project.ok) return project;
   const { name } = project.value;
-  const reader = await tryLoadCode(() => import("./dropped-checkout.ts"));
+  const reader = await tryLoadCode(() => import("../../state/dropped-checkout.ts"));
   const checkout = reader.ok ? await reader.value.withCheckout(items, project.value.files) : reader;
   if (!checkout.ok) return checkout;
   const files = checkout.value;

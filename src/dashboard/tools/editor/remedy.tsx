@@ -3,8 +3,8 @@
 import type { ReactNode } from "react";
 import type { UserCode } from "#worker/user-code.ts";
 import { Button } from "../../parts/widgets/button.tsx";
-import { useSession } from "../../shell/session-context.tsx";
-import { useRun } from "../../shell/state/hooks.ts";
+import { useRun } from "../../state/hooks.ts";
+import { useSession } from "../../state/session-context.tsx";
 import { importTreeOf } from "./elixir-steps.ts";
 import type { RunResult } from "./run-draft.ts";
 

@@ -27,14 +27,14 @@ import {
   TESTS_SCENARIO,
   type UserCode,
 } from "#worker/user-code.ts";
-import { firstPageOf, type PageId, pagesOf } from "../../shell/navigation/index.ts";
-import { runStore, uiStore } from "../../shell/state/hooks.ts";
-import { definesLab, placeOfLabFile } from "../../shell/state/lab-file.ts";
-import { openLabs } from "../../shell/state/open-labs.ts";
-import { specOfHash } from "../../shell/state/run-spec.ts";
-import type { Session } from "../../shell/state/session.ts";
-import { defaultAddress } from "../../shell/state/session-address.ts";
-import { isLocked } from "../../shell/state/ui-store.ts";
+import { runStore, uiStore } from "../../state/hooks.ts";
+import { definesLab, placeOfLabFile } from "../../state/lab-file.ts";
+import { firstPageOf, type PageId, pagesOf } from "../../state/navigation/index.ts";
+import { openLabs } from "../../state/open-labs.ts";
+import { specOfHash } from "../../state/run-spec.ts";
+import type { Session } from "../../state/session.ts";
+import { defaultAddress } from "../../state/session-address.ts";
+import { isLocked } from "../../state/ui-store.ts";
 
 export interface RunResult {
   readonly reference: string;

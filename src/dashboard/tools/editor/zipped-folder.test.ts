@@ -1,6 +1,6 @@
 import { strToU8, zipSync } from "fflate";
 import { expect, test } from "vitest";
-import { readProject } from "../../shell/state/project-files.ts";
+import { readProject } from "../../state/project-files.ts";
 import { folderOfZip } from "./zipped-folder.ts";
 
 const zipOf = (...paths: string[]) =>

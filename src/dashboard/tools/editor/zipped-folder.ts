@@ -2,7 +2,7 @@
 
 import { err, groupBy, ok, type Result } from "#beam/base/index.ts";
 import { type ZipEntry, zipEntriesOf } from "#worker/attachments/read-zip.ts";
-import type { Item } from "../../shell/state/project-files.ts";
+import type { Item } from "../../state/project-files.ts";
 
 /**
  * Bytes of a project's zip archive on the page, and of the files that are unpacked from it.

@@ -2,9 +2,9 @@
 
 import { createPortal } from "react-dom";
 import { useStore } from "zustand";
-import { lazyComponent } from "../../shell/loading/lazy-component.tsx";
-import { withCode } from "../../shell/loading/retry.ts";
-import { experimentStore } from "../../shell/state/experiment-store.ts";
+import { lazyComponent } from "../../parts/loading/lazy-component.tsx";
+import { experimentStore } from "../../state/experiment-store.ts";
+import { withCode } from "../../state/retry.ts";
 
 const MeasurePanel = lazyComponent(async () => (await import("./measure-panel.tsx")).MeasurePanel, {
   subject: "Measure",

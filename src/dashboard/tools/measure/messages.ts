@@ -1,6 +1,6 @@
 /** Formats inputs, and handles the side effects of opening a run. */
 import { pluralize } from "#beam/base/index.ts";
-import { experimentStore } from "../../shell/state/experiment-store.ts";
+import { experimentStore } from "../../state/experiment-store.ts";
 
 export function writeInputs(count: number): string {
   if (count === 0) return "no inputs";

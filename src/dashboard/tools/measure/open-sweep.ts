@@ -1,7 +1,7 @@
 /** Lets other pages open the Sweep page and Find good values without importing their code. */
 
-import { uiStore, useRun } from "../../shell/state/hooks.ts";
-import { setPage, setParams } from "../../shell/state/ui-store.ts";
+import { uiStore, useRun } from "../../state/hooks.ts";
+import { setPage, setParams } from "../../state/ui-store.ts";
 
 /**
  * Opens the Sweep page, and starts a sweep of the open run over a variable's suggested values. Without a name, it varies the run's

@@ -1,7 +1,7 @@
 /** An experiment's progress bar, status text and stop button. */
 
 import { Button } from "../../parts/widgets/button.tsx";
-import { experimentStore } from "../../shell/state/experiment-store.ts";
+import { experimentStore } from "../../state/experiment-store.ts";
 
 export interface ProgressRowProps {
   readonly label: string;

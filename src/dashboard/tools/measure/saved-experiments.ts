@@ -1,16 +1,16 @@
 /** Saves the results of the Measure panel when they end, and brings the newest back. The panel shows them beside any run. */
 
 import { pluralize } from "#beam/base/index.ts";
-import type { Item } from "../../shell/saved/items.ts";
+import type { ExperimentState, ExperimentStore, MeasureRun } from "../../state/experiment-store.ts";
+import type { Item } from "../../state/saved/items.ts";
 import {
   findMeasurements,
   followChosen,
   openMeasurement,
   saveMeasurement,
-} from "../../shell/saved/measurements.ts";
-import { askBeforeLeaving, recall } from "../../shell/saved/tab.ts";
-import type { ExperimentState, ExperimentStore, MeasureRun } from "../../shell/state/experiment-store.ts";
-import { writeSeconds } from "../../shell/state/virtual-time.ts";
+} from "../../state/saved/measurements.ts";
+import { askBeforeLeaving, recall } from "../../state/saved/tab.ts";
+import { writeSeconds } from "../../state/virtual-time.ts";
 
 type SavedSeedSearch = Pick<ExperimentState, "hunt" | "shrink">;
 

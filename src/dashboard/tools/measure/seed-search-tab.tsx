@@ -7,9 +7,9 @@ import { pluralize } from "#beam/base/index.ts";
 import { Button } from "../../parts/widgets/button.tsx";
 import { formatCount, formatNumber, formatTime } from "../../parts/widgets/format.ts";
 import { counted } from "../../parts/widgets/words.ts";
-import { experimentStore, type SeedSearchRun, type ShrinkRun } from "../../shell/state/experiment-store.ts";
-import { useRun } from "../../shell/state/hooks.ts";
-import { parseSeed } from "../../shell/state/url-state.ts";
+import { experimentStore, type SeedSearchRun, type ShrinkRun } from "../../state/experiment-store.ts";
+import { useRun } from "../../state/hooks.ts";
+import { parseSeed } from "../../state/url-state.ts";
 import { closeOnPhone, writeInputs } from "./messages.ts";
 import { ProgressRow } from "./progress-row.tsx";
 

@@ -1,8 +1,8 @@
 /** Brings a saved result back to the Sweep page or to Find good values. */
 
 import { useEffect, useRef, useState } from "react";
-import type { Item, MeasurementKind } from "../../shell/saved/items.ts";
-import { findMeasurements, followChosen } from "../../shell/saved/measurements.ts";
+import type { Item, MeasurementKind } from "../../state/saved/items.ts";
+import { findMeasurements, followChosen } from "../../state/saved/measurements.ts";
 
 interface SavedResult {
   /** Whether the page has no result, and nothing is running that would be replaced. */

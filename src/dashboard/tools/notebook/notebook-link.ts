@@ -6,8 +6,8 @@
 import { contentHashOf } from "#beam/world/attachments.ts";
 import { attach } from "#worker/attachments/attach.ts";
 import { CODE_PARAMETER } from "#worker/user-code.ts";
-import { writeLinkFiles } from "../../shell/state/link-files.ts";
-import type { Address } from "../../shell/state/url-state.ts";
+import { writeLinkFiles } from "../../state/link-files.ts";
+import type { Address } from "../../state/url-state.ts";
 import { draftOfSession, editedNotebookCode } from "../editor/session-code.ts";
 import { draftOfRun, openDraftOf, playgroundStore } from "../playground/playground-store.ts";
 import { NOTEBOOK_ENDING } from "./notebook-file.ts";

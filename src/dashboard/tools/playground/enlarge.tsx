@@ -5,7 +5,7 @@ import { useStore } from "zustand";
 import { createStore } from "zustand/vanilla";
 import { IconButton } from "../../parts/widgets/button.tsx";
 import { Icon } from "../../parts/widgets/icon.tsx";
-import { uiStore, useRunState, useUi } from "../../shell/state/hooks.ts";
+import { uiStore, useRunState, useUi } from "../../state/hooks.ts";
 
 type Pane = "code" | "console" | "processes" | "messages";
 

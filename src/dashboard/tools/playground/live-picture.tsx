@@ -23,8 +23,8 @@ import { needOfTree, type TreeNeed } from "../../parts/picture/supervision/tree-
 import { type Subject, useSubject } from "../../parts/picture/supervision/use-subject.ts";
 import { Button } from "../../parts/widgets/button.tsx";
 import { useContainerSize } from "../../parts/widgets/use-container-size.ts";
-import { uiStore, useRunState } from "../../shell/state/hooks.ts";
-import { setPage } from "../../shell/state/ui-store.ts";
+import { uiStore, useRunState } from "../../state/hooks.ts";
+import { setPage } from "../../state/ui-store.ts";
 import "./outcome-picture.css";
 import "./live-picture.css";
 

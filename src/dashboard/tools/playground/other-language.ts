@@ -1,7 +1,7 @@
 /** Leads from the Playground, which runs only Elixir, to the editor of the other languages. */
 
-import { uiStore } from "../../shell/state/hooks.ts";
-import { addNotice } from "../../shell/state/ui-store.ts";
+import { uiStore } from "../../state/hooks.ts";
+import { addNotice } from "../../state/ui-store.ts";
 import { importDraft } from "../editor/drafts.ts";
 import { EXTENSIONS, otherLanguageOf } from "../editor/languages.ts";
 

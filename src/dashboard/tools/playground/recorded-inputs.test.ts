@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import type { InputRecord } from "#worker/protocol.ts";
-import { fieldsOf } from "../../shell/storage/stored-record.ts";
+import { fieldsOf } from "../../state/storage/stored-record.ts";
 import { areQueuedAtStart, readInputs, recordOf, repeatLabel, upgradeLastRun } from "./recorded-inputs.ts";
 
 const entry = (atUs: number, text: string, target = "n1"): InputRecord => ({

@@ -2,7 +2,7 @@
 
 import type { InputInContext } from "#analysis/console/input-context.ts";
 import type { Action, InputRecord } from "#worker/protocol.ts";
-import { fieldsOf, isText, validItems } from "../../shell/storage/stored-record.ts";
+import { fieldsOf, isText, validItems } from "../../state/storage/stored-record.ts";
 import { FIRST_NODE, queuedAtStart } from "../editor/run-elixir.ts";
 
 export interface RecordedInput extends InputInContext {

@@ -2,11 +2,11 @@
 
 import { createStore } from "zustand/vanilla";
 import type { InputRecord } from "#worker/protocol.ts";
-import { approveLines } from "../../shell/state/approved-lines.ts";
-import { untilState } from "../../shell/state/arrival.ts";
-import { runStore } from "../../shell/state/hooks.ts";
-import { liveAssigns, type RunState } from "../../shell/state/run-store.ts";
-import type { Session } from "../../shell/state/session.ts";
+import { approveLines } from "../../state/approved-lines.ts";
+import { untilState } from "../../state/arrival.ts";
+import { runStore } from "../../state/hooks.ts";
+import { liveAssigns, type RunState } from "../../state/run-store.ts";
+import type { Session } from "../../state/session.ts";
 import { consoleStore } from "../console/console-store.ts";
 import { FIRST_NODE } from "../editor/run-elixir.ts";
 import { playgroundStore, remember, rememberEntries } from "./playground-store.ts";

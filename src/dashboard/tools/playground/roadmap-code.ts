@@ -10,9 +10,9 @@
 import { ensure } from "#beam/base/index.ts";
 import { loadCode } from "#worker/load-code.ts";
 import type { UserCode } from "#worker/user-code.ts";
-import { runStore } from "../../shell/state/hooks.ts";
-import { watchRun } from "../../shell/state/run-store.ts";
-import type { Session } from "../../shell/state/session.ts";
+import { runStore } from "../../state/hooks.ts";
+import { watchRun } from "../../state/run-store.ts";
+import type { Session } from "../../state/session.ts";
 
 export { ROADMAP_SNIPPETS } from "#worker/console/roadmap-snippets.ts";
 

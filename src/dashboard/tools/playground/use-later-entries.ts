@@ -2,10 +2,10 @@
 
 import { useEffect } from "react";
 import type { Transport } from "#worker/protocol.ts";
-import { useSession } from "../../shell/session-context.tsx";
-import { arriveAt } from "../../shell/state/arrival.ts";
-import { runStore, uiStore, useRunState } from "../../shell/state/hooks.ts";
-import type { Session } from "../../shell/state/session.ts";
+import { arriveAt } from "../../state/arrival.ts";
+import { runStore, uiStore, useRunState } from "../../state/hooks.ts";
+import type { Session } from "../../state/session.ts";
+import { useSession } from "../../state/session-context.tsx";
 
 /** The id of the last run that was checked. */
 let checkedRun: string | undefined;

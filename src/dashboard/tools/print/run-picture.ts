@@ -1,9 +1,9 @@
 /** The first figure of the open page as a printable image on white. */
 
-import { figuresIn, readDrawing } from "../figure-export/drawing.ts";
-import { addressOf, measureText } from "../figure-export/raster.ts";
-import { pictureFile } from "../figure-export/svg-file.ts";
-import { embedTypeface } from "../figure-export/typeface.ts";
+import { figuresIn, readDrawing } from "../../parts/figure-export/drawing.ts";
+import { addressOf, measureText } from "../../parts/figure-export/raster.ts";
+import { pictureFile } from "../../parts/figure-export/svg-file.ts";
+import { embedTypeface } from "../../parts/figure-export/typeface.ts";
 
 export interface PrintedPicture {
   readonly address: string;

@@ -2,8 +2,8 @@
 
 import { useMemo } from "react";
 import type { ExtensionProps } from "#dashboard/page.ts";
-import { useRun, useUi } from "#dashboard/shell/state/hooks.ts";
-import { incidentIn } from "#dashboard/shell/state/incident-place.ts";
+import { useRun, useUi } from "#dashboard/state/hooks.ts";
+import { incidentIn } from "#dashboard/state/incident-place.ts";
 import { IncidentBoard } from "./incident/incident-board.tsx";
 
 export function Extension({ Base, ...props }: ExtensionProps<"telemetry">) {

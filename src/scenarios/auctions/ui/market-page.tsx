@@ -8,7 +8,7 @@ import { PanelSections } from "#dashboard/parts/panels.tsx";
 import type { TopicInput, TopicParts } from "#dashboard/parts/picture/contract.ts";
 import { PageTopic } from "#dashboard/parts/picture/page-topic.tsx";
 import { EmptyState } from "#dashboard/parts/widgets/empty-state.tsx";
-import { useRun } from "#dashboard/shell/state/hooks.ts";
+import { useRun } from "#dashboard/state/hooks.ts";
 import { isPackageRule } from "../auction/rule-names.ts";
 import type { WhoGetsTheGpuParameters } from "../scenarios/who-gets-the-gpu.ts";
 import { BidsPicture } from "./bids-picture.tsx";

@@ -2,9 +2,9 @@
 
 import { percentText } from "#beam/base/index.ts";
 import type { PageProps } from "#dashboard/page.ts";
+import { lazyComponent } from "#dashboard/parts/loading/lazy-component.tsx";
 import { defineTable, formatCell, type PanelList, type Sections } from "#dashboard/parts/panel-types.ts";
 import type { TimeSeriesData } from "#dashboard/parts/time-series.tsx";
-import { lazyComponent } from "#dashboard/shell/loading/lazy-component.tsx";
 import type { Metric } from "#ml/learning/index.ts";
 import type { SearchSummary } from "../readings.ts";
 import type { PipelinesData } from "../view/pipelines-view.ts";

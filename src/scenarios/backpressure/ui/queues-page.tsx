@@ -8,7 +8,7 @@ import { PanelSections } from "#dashboard/parts/panels.tsx";
 import type { TopicAction, TopicInput, TopicParts } from "#dashboard/parts/picture/contract.ts";
 import { PageTopic } from "#dashboard/parts/picture/page-topic.tsx";
 import { EmptyState } from "#dashboard/parts/widgets/empty-state.tsx";
-import { useRun } from "#dashboard/shell/state/hooks.ts";
+import { useRun } from "#dashboard/state/hooks.ts";
 import { manifest } from "../manifest.ts";
 import { RATE_MAX } from "../model/names.ts";
 import type { QueueLane, QueuesAssigns } from "../view/queues-assigns.ts";

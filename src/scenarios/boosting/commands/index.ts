@@ -1,6 +1,6 @@
 /** The subcommands that train a model on a CSV file and apply it to another. */
 
-import type { FeatureCommand } from "#worker/node/feature-command.ts";
+import type { FeatureCommand } from "#api/node/feature-command.ts";
 
 export const COMMANDS: readonly FeatureCommand[] = [
   {

@@ -1,12 +1,12 @@
 /** `predict MODEL FILE`: the rows of a CSV file with a model's predictions. */
 
+import type { FeatureCommandBody } from "#api/node/feature-command.ts";
+import { outputPath } from "#api/node/files.ts";
+import { fail, note, type ParsedOptions, parseOptions } from "#api/node/subcommand.ts";
+import { LINE_OPTIONS, parseReadingChoice } from "#api/node/table-text.ts";
 import { err, ok, pluralize, type Result } from "#beam/base/index.ts";
 import { printable } from "#ml/scoring/index.ts";
 import type { NewFileOptions } from "#ml/tables/index.ts";
-import type { FeatureCommandBody } from "#worker/node/feature-command.ts";
-import { outputPath } from "#worker/node/files.ts";
-import { fail, note, type ParsedOptions, parseOptions } from "#worker/node/subcommand.ts";
-import { LINE_OPTIONS, parseReadingChoice } from "#worker/node/table-text.ts";
 import { MODEL_BYTES_MAX, type ModelFile } from "../model-file/model-file.ts";
 import {
   forWorkbook,

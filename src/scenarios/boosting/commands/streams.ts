@@ -13,6 +13,11 @@ import { dirname, join } from "node:path";
 import { Readable } from "node:stream";
 import { pipeline } from "node:stream/promises";
 import { createGunzip } from "node:zlib";
+import { claimInput } from "#api/node/file-claims.ts";
+import { userPath } from "#api/node/files.ts";
+import { hasResource, readResource } from "#api/node/resources.ts";
+import { messageOf } from "#api/node/subcommand.ts";
+import { reportNotes } from "#api/node/table-text.ts";
 import { ATTACHMENT_BYTES_MAX, err, ok, type Result } from "#beam/base/index.ts";
 import {
   fileTextOf,
@@ -20,11 +25,6 @@ import {
   type SheetRequest,
   SIGNATURE_BYTES,
 } from "#worker/attachments/table-file.ts";
-import { claimInput } from "#worker/node/file-claims.ts";
-import { userPath } from "#worker/node/files.ts";
-import { hasResource, readResource } from "#worker/node/resources.ts";
-import { messageOf } from "#worker/node/subcommand.ts";
-import { reportNotes } from "#worker/node/table-text.ts";
 
 const STANDARD_INPUT = "-";
 const STOP_SIGNALS = ["SIGINT", "SIGTERM"] as const;

@@ -3,6 +3,12 @@
 import { basename } from "node:path";
 import { outcomesOf } from "#analysis/run/input-outcomes.ts";
 import type { Run } from "#analysis/run/run.ts";
+import type { CommandContext, FeatureCommandBody } from "#api/node/feature-command.ts";
+import { outputPath } from "#api/node/files.ts";
+import { startLine } from "#api/node/progress.ts";
+import { parseSettings, type RunPlan } from "#api/node/run-options.ts";
+import { fail, note, type ParsedOptions, parseOptions } from "#api/node/subcommand.ts";
+import { attachTableText, LINE_OPTIONS, parseReadingChoice, tableNotesOf } from "#api/node/table-text.ts";
 import {
   ATTACHMENT_BYTES_MAX,
   err,
@@ -14,12 +20,6 @@ import {
 } from "#beam/base/index.ts";
 import { METRIC_TITLES, metricText, otherSplitsText, printable, reportLines } from "#ml/scoring/index.ts";
 import { tableTextOf } from "#worker/attachments/table-file.ts";
-import type { CommandContext, FeatureCommandBody } from "#worker/node/feature-command.ts";
-import { outputPath } from "#worker/node/files.ts";
-import { startLine } from "#worker/node/progress.ts";
-import { parseSettings, type RunPlan } from "#worker/node/run-options.ts";
-import { fail, note, type ParsedOptions, parseOptions } from "#worker/node/subcommand.ts";
-import { attachTableText, LINE_OPTIONS, parseReadingChoice, tableNotesOf } from "#worker/node/table-text.ts";
 import { exportOf } from "#worker/run-export.ts";
 import { type TrainingResult, trainingResult } from "../model-file/of-run.ts";
 import { type BoostingReading, readBoosting } from "../readings.ts";

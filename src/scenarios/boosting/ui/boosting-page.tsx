@@ -4,6 +4,7 @@ import { type ReactNode, useEffect, useState } from "react";
 import { pluralize } from "#beam/base/index.ts";
 import type { PageProps } from "#dashboard/page.ts";
 import type { XyData } from "#dashboard/parts/charts/chart-types.ts";
+import { IncidentLine } from "#dashboard/parts/incident-line.tsx";
 import { Page, Section } from "#dashboard/parts/page.tsx";
 import {
   type Control,
@@ -19,10 +20,9 @@ import { ModelReportView } from "#dashboard/parts/report/model-report.tsx";
 import { EmptyState } from "#dashboard/parts/widgets/empty-state.tsx";
 import { formatNumber } from "#dashboard/parts/widgets/format.ts";
 import { spelled } from "#dashboard/parts/widgets/words.ts";
-import { IncidentLine } from "#dashboard/shell/incident-line.tsx";
-import { useSession } from "#dashboard/shell/session-context.tsx";
-import { uiStore, useRun } from "#dashboard/shell/state/hooks.ts";
-import { setPage } from "#dashboard/shell/state/ui-store.ts";
+import { uiStore, useRun } from "#dashboard/state/hooks.ts";
+import { useSession } from "#dashboard/state/session-context.tsx";
+import { setPage } from "#dashboard/state/ui-store.ts";
 import type { BoostingData } from "../view/boosting-view.ts";
 import { BoostingPicture } from "./boosting-picture.tsx";
 import { comparisonOf, killHolder, nextStepOf, outcomeOf } from "./outcome.ts";

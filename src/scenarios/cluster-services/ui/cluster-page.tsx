@@ -3,6 +3,7 @@
 import type { ReactNode } from "react";
 import { listed } from "#beam/base/index.ts";
 import type { PageProps } from "#dashboard/page.ts";
+import { IncidentLine } from "#dashboard/parts/incident-line.tsx";
 import { Page } from "#dashboard/parts/page.tsx";
 import { PanelSections } from "#dashboard/parts/panels.tsx";
 import type { TopicInput, TopicParts } from "#dashboard/parts/picture/contract.ts";
@@ -10,7 +11,6 @@ import { withOutage } from "#dashboard/parts/picture/outage.ts";
 import { PageTopic } from "#dashboard/parts/picture/page-topic.tsx";
 import type { TopicOutcome } from "#dashboard/parts/picture/topic.tsx";
 import { EmptyState } from "#dashboard/parts/widgets/empty-state.tsx";
-import { IncidentLine } from "#dashboard/shell/incident-line.tsx";
 import type { ClusterAssigns, PlatformCluster } from "../view/cluster-assigns.ts";
 import { clusterAction } from "./cluster-action.ts";
 import { declareDetails } from "./details.ts";

@@ -1,6 +1,6 @@
 /** The subcommand that compares training with and without voting. */
 
-import type { FeatureCommand } from "#worker/node/feature-command.ts";
+import type { FeatureCommand } from "#api/node/feature-command.ts";
 
 export const COMMANDS: readonly FeatureCommand[] = [
   {

@@ -7,15 +7,15 @@
 import type { Run } from "#analysis/run/run.ts";
 import { runVariant } from "#analysis/variants/run-variant.ts";
 import { type Variation, varyRun } from "#analysis/variants/variation.ts";
+import type { FeatureCommandBody } from "#api/node/feature-command.ts";
+import { startProgress } from "#api/node/progress.ts";
+import { readResources } from "#api/node/resources.ts";
+import type { Configured } from "#api/node/run-options.ts";
+import { durationOption, fail, parseNumber, parseOptions, wholeNumbers } from "#api/node/subcommand.ts";
 import { assert, pluralize } from "#beam/base/index.ts";
 import { SEED_MAX } from "#beam/world/journal.ts";
 import { resolveParameters } from "#beam/world/scenario.ts";
 import { readVariables, variableOf } from "#mabeam/variables/index.ts";
-import type { FeatureCommandBody } from "#worker/node/feature-command.ts";
-import { startProgress } from "#worker/node/progress.ts";
-import { readResources } from "#worker/node/resources.ts";
-import type { Configured } from "#worker/node/run-options.ts";
-import { durationOption, fail, parseNumber, parseOptions, wholeNumbers } from "#worker/node/subcommand.ts";
 
 const USAGE = `usage: mabeam study [options]
 

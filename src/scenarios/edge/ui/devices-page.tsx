@@ -2,6 +2,7 @@
 
 import type { ReactNode } from "react";
 import type { PageProps } from "#dashboard/page.ts";
+import { IncidentLine } from "#dashboard/parts/incident-line.tsx";
 import { Page } from "#dashboard/parts/page.tsx";
 import { defineTable, formatCell, type Sections } from "#dashboard/parts/panel-types.ts";
 import { PanelSections } from "#dashboard/parts/panels.tsx";
@@ -10,8 +11,7 @@ import { PageTopic } from "#dashboard/parts/picture/page-topic.tsx";
 import { useEarlyPress } from "#dashboard/parts/picture/use-early-press.ts";
 import { EmptyState } from "#dashboard/parts/widgets/empty-state.tsx";
 import { formatDuration, formatNumber } from "#dashboard/parts/widgets/format.ts";
-import { IncidentLine } from "#dashboard/shell/incident-line.tsx";
-import { useRun } from "#dashboard/shell/state/hooks.ts";
+import { useRun } from "#dashboard/state/hooks.ts";
 import type { EdgeParameters } from "../feature.ts";
 import type { DeviceRow, DevicesData } from "../view/devices-view.ts";
 import { nextStep, outcomeOf, tellsLostNodes } from "./devices.ts";

@@ -1,9 +1,9 @@
 /** `manifests`: prints the Kubernetes objects for the settings of the `kubernetes` scenario. */
 
+import type { FeatureCommandBody } from "#api/node/feature-command.ts";
+import { parseSettings } from "#api/node/run-options.ts";
+import { fail, parseOptions } from "#api/node/subcommand.ts";
 import { resolveParameters } from "#beam/world/scenario.ts";
-import type { FeatureCommandBody } from "#worker/node/feature-command.ts";
-import { parseSettings } from "#worker/node/run-options.ts";
-import { fail, parseOptions } from "#worker/node/subcommand.ts";
 import { manifestsOf, PLACEHOLDER_IMAGE } from "../manifests.ts";
 import { settingsOf } from "../model/settings.ts";
 

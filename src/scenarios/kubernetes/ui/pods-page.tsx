@@ -14,9 +14,9 @@ import {
 import { PanelSections } from "#dashboard/parts/panels.tsx";
 import type { TopicInput, TopicParts } from "#dashboard/parts/picture/contract.ts";
 import { PageTopic } from "#dashboard/parts/picture/page-topic.tsx";
+import { saveFile } from "#dashboard/parts/save-file.ts";
 import { formatDuration } from "#dashboard/parts/widgets/format.ts";
 import { secondsText } from "#dashboard/parts/widgets/words.ts";
-import { saveFile } from "#dashboard/shell/save-file.ts";
 import { manifestsOf } from "../manifests.ts";
 import type { OperationRow, PodsData } from "../view/pods-view.ts";
 import { PodsPicture } from "./pods-picture.tsx";

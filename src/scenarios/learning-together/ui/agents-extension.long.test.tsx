@@ -3,7 +3,7 @@
 
 import { fireEvent, screen } from "@testing-library/react";
 import { expect, test } from "vitest";
-import { runStore } from "#dashboard/shell/state/hooks.ts";
+import { runStore } from "#dashboard/state/hooks.ts";
 import { openLivePage } from "#testing/testkit/live-page.tsx";
 
 const cards = () =>

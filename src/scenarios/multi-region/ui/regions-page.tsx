@@ -13,10 +13,10 @@ import type { TopicInput, TopicParts } from "#dashboard/parts/picture/contract.t
 import { PageTopic } from "#dashboard/parts/picture/page-topic.tsx";
 import type { Stat } from "#dashboard/parts/stat-cards.tsx";
 import { formatDuration } from "#dashboard/parts/widgets/format.ts";
-import { useSession } from "#dashboard/shell/session-context.tsx";
-import { useRun } from "#dashboard/shell/state/hooks.ts";
-import { createJobBatch } from "#dashboard/shell/state/job-batch.ts";
-import { reopenWith } from "#dashboard/shell/state/reopen-with.ts";
+import { useRun } from "#dashboard/state/hooks.ts";
+import { createJobBatch } from "#dashboard/state/job-batch.ts";
+import { reopenWith } from "#dashboard/state/reopen-with.ts";
+import { useSession } from "#dashboard/state/session-context.tsx";
 import type { Parameters } from "#worker/protocol.ts";
 import type { MultiRegionParameters } from "../feature.ts";
 import type { PlacementJob } from "../jobs.ts";

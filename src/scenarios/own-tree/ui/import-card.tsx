@@ -4,10 +4,10 @@ import { type ChangeEvent, type ReactNode, useEffect, useRef, useState } from "r
 import { useStore } from "zustand";
 import { decodeFile, err, ok, type Result } from "#beam/base/index.ts";
 import { Card } from "#dashboard/parts/page.tsx";
+import { saveFile } from "#dashboard/parts/save-file.ts";
 import { Button } from "#dashboard/parts/widgets/button.tsx";
-import { saveFile } from "#dashboard/shell/save-file.ts";
-import { type Item, itemsOfFiles, readProject } from "#dashboard/shell/state/project-files.ts";
-import { treeFiles } from "#dashboard/shell/state/tree-import.ts";
+import { type Item, itemsOfFiles, readProject } from "#dashboard/state/project-files.ts";
+import { treeFiles } from "#dashboard/state/tree-import.ts";
 import type { ProjectFile } from "#elixir/project/bundle.ts";
 import { isElixirFile } from "#elixir/project/files.ts";
 import { evaluateInWorker, type Switches } from "#worker/elixir/evaluate-in-worker.ts";

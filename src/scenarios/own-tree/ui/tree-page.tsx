@@ -12,7 +12,7 @@ import { PageTopic } from "#dashboard/parts/picture/page-topic.tsx";
 import { type Lane, lanesOf, restartOutcome } from "#dashboard/parts/picture/supervision/restart-lanes.ts";
 import { RestartPicture, ROWS_MAX } from "#dashboard/parts/picture/supervision/restart-picture.tsx";
 import { Details, type TopicOutcome } from "#dashboard/parts/picture/topic.tsx";
-import { useSession } from "#dashboard/shell/session-context.tsx";
+import { useSession } from "#dashboard/state/session-context.tsx";
 import type { Restart } from "#worker/assigns/supervision.ts";
 import type { AssignsByView } from "#worker/assigns/views.ts";
 import { attach } from "#worker/attachments/attach.ts";

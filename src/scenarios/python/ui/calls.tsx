@@ -13,7 +13,7 @@ import {
 import { Panels } from "#dashboard/parts/panels.tsx";
 import { formatCount } from "#dashboard/parts/widgets/format.ts";
 import { secondsText } from "#dashboard/parts/widgets/words.ts";
-import { useRunState } from "#dashboard/shell/state/hooks.ts";
+import { useRunState } from "#dashboard/state/hooks.ts";
 import { withFileName } from "../model/contract.ts";
 import type { CallRow, CallsAssigns } from "../view/python-view.ts";
 

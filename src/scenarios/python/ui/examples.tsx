@@ -2,7 +2,7 @@
 
 import type { ReactNode } from "react";
 import { Button } from "#dashboard/parts/widgets/button.tsx";
-import { withEditor } from "#dashboard/shell/open-editor.ts";
+import { withEditor } from "#dashboard/tools/opening/open-editor.ts";
 
 const EXAMPLES = [
   { fileName: "voting-policy.py", label: "Run the voting policy" },

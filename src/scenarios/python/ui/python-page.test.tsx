@@ -2,8 +2,8 @@
 // @vitest-environment happy-dom
 import { cleanup, fireEvent, render } from "@testing-library/react";
 import { afterEach, expect, test, vi } from "vitest";
-import { SessionProvider } from "#dashboard/shell/session-context.tsx";
-import { runStore } from "#dashboard/shell/state/hooks.ts";
+import { runStore } from "#dashboard/state/hooks.ts";
+import { SessionProvider } from "#dashboard/state/session-context.tsx";
 import { openFigure } from "#testing/testkit/figure-run.ts";
 import { recordingSession } from "#testing/testkit/session-fixture.ts";
 import { runTemplate } from "./examples.tsx";

@@ -2,12 +2,12 @@
 
 import { availableParallelism } from "node:os";
 import type { JobOutcome } from "#analysis/experiments/order.ts";
+import type { CommandContext, FeatureCommandBody } from "#api/node/feature-command.ts";
+import { NATS_OPTIONS, type NatsServer, natsServerOf, natsUsage } from "#api/node/nats-options.ts";
+import { startProgress } from "#api/node/progress.ts";
+import { fail, note, noteUnused, parseOptions, wholeNumbers } from "#api/node/subcommand.ts";
 import { ensure } from "#beam/base/index.ts";
 import { LAST_STAGE } from "#mabeam/platform/index.ts";
-import type { CommandContext, FeatureCommandBody } from "#worker/node/feature-command.ts";
-import { NATS_OPTIONS, type NatsServer, natsServerOf, natsUsage } from "#worker/node/nats-options.ts";
-import { startProgress } from "#worker/node/progress.ts";
-import { fail, note, noteUnused, parseOptions, wholeNumbers } from "#worker/node/subcommand.ts";
 import { CRITERIA } from "../criteria/all.ts";
 import { CRITERION_BUGS } from "../criteria/bugs.ts";
 import type { Configuration, Criterion, Readings } from "../criteria/criterion.ts";

@@ -3,6 +3,11 @@
 import { writeFileSync } from "node:fs";
 import { outcomesOf } from "#analysis/run/input-outcomes.ts";
 import type { Run } from "#analysis/run/run.ts";
+import type { CommandContext, FeatureCommandBody } from "#api/node/feature-command.ts";
+import { outputPath, readText } from "#api/node/files.ts";
+import { startProgress } from "#api/node/progress.ts";
+import { PLAN_USAGE, type RunPlan } from "#api/node/run-options.ts";
+import { fail, note, parseOptions } from "#api/node/subcommand.ts";
 import { err, ok, type Result, SECOND_US } from "#beam/base/index.ts";
 import {
   AUDIT_FILE_BYTES_MAX,
@@ -11,11 +16,6 @@ import {
   verifyAuditFile,
   writeAuditFile,
 } from "#foundation/security/audit/index.ts";
-import type { CommandContext, FeatureCommandBody } from "#worker/node/feature-command.ts";
-import { outputPath, readText } from "#worker/node/files.ts";
-import { startProgress } from "#worker/node/progress.ts";
-import { PLAN_USAGE, type RunPlan } from "#worker/node/run-options.ts";
-import { fail, note, parseOptions } from "#worker/node/subcommand.ts";
 import { manifest } from "../manifest.ts";
 import { readAuditLog } from "./read-audit-log.ts";
 

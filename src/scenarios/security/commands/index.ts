@@ -1,6 +1,6 @@
 /** The subcommand for audit logs. */
 
-import type { FeatureCommand } from "#worker/node/feature-command.ts";
+import type { FeatureCommand } from "#api/node/feature-command.ts";
 
 export const COMMANDS: readonly FeatureCommand[] = [
   {

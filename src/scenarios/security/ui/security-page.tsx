@@ -15,8 +15,8 @@ import {
 import { PanelSections } from "#dashboard/parts/panels.tsx";
 import type { TopicInput, TopicParts } from "#dashboard/parts/picture/contract.ts";
 import { PageTopic } from "#dashboard/parts/picture/page-topic.tsx";
+import { saveFile } from "#dashboard/parts/save-file.ts";
 import { EmptyState } from "#dashboard/parts/widgets/empty-state.tsx";
-import { saveFile } from "#dashboard/shell/save-file.ts";
 import {
   AUDIT_FILE_BYTES_MAX,
   type AuditEntry,

@@ -7,7 +7,7 @@ import { FIGURES } from "#analysis/figures/named-figures.ts";
 import { createPrng } from "#beam/base/index.ts";
 import { MANIFESTS } from "#catalog/generated/manifests.ts";
 import { rowCsv } from "#dashboard/pages/shared/ui/rows/readings.ts";
-import { runStore, uiStore } from "#dashboard/shell/state/hooks.ts";
+import { runStore, uiStore } from "#dashboard/state/hooks.ts";
 import { openLivePage } from "#testing/testkit/live-page.tsx";
 import { testSeeds } from "#testing/testkit/seeds.ts";
 import { compareViews, randomFault } from "#testing/testkit/sim/page-agreement.ts";

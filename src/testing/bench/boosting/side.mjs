@@ -2,12 +2,12 @@
 // It is bundled with the sources, takes its job as JSON, and prints one line of JSON.
 import { createHash } from "node:crypto";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
+import { readResources } from "#api/node/resources.ts";
 import { openPlan, planOf } from "#cli/run-plan.ts";
 import { DEFAULT_HYPERPARAMETERS, fitBoosting, LEAF, predictBoostedRows } from "#ml/boosting/index.ts";
 import { readTask } from "#scenarios/boosting/model/task.ts";
 import { readBoosting, readPhase } from "#scenarios/boosting/readings.ts";
 import { loadSimd } from "#worker/load-simd.ts";
-import { readResources } from "#worker/node/resources.ts";
 
 /** @typedef {import("#ml/boosting/index.ts").BoostedModel} BoostedModel */
 

@@ -4,9 +4,9 @@
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { navigationOf } from "#dashboard/shell/navigation/navigation-pages.ts";
-import { defaultAddress, LANDING_RUN } from "#dashboard/shell/state/session-address.ts";
-import { writeAddress } from "#dashboard/shell/state/url-state.ts";
+import { navigationOf } from "#dashboard/state/navigation/navigation-pages.ts";
+import { defaultAddress, LANDING_RUN } from "#dashboard/state/session-address.ts";
+import { writeAddress } from "#dashboard/state/url-state.ts";
 import { launchArguments } from "../../../../tools/browser.mjs";
 import { run } from "../../../../tools/project.mjs";
 import { quantileOf } from "../../commands/measuring/statistics.ts";

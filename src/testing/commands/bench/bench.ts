@@ -2,7 +2,7 @@
 
 import { type ChildProcess, fork } from "node:child_process";
 import { fileURLToPath } from "node:url";
-import { type CommandBody, fail } from "#worker/node/subcommand.ts";
+import { type CommandBody, fail } from "#api/node/subcommand.ts";
 import { type Beam, startBeam } from "./beam.ts";
 import { browserEngine } from "./browser-engine.ts";
 import { type Answer, type Engine, sampleOf, type Task } from "./engine.ts";

@@ -1,7 +1,7 @@
 /** The options of `bench`, read and checked. */
 
+import { parseOptions, wholeNumbers } from "#api/node/subcommand.ts";
 import { err, ok, type Result } from "#beam/base/index.ts";
-import { parseOptions, wholeNumbers } from "#worker/node/subcommand.ts";
 import { BENCH_CASES, type BenchCase } from "../../bench/kernel/index.ts";
 import type { ClockName } from "./beam-metrics.ts";
 

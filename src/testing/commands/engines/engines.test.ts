@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
+import { readResources } from "#api/node/resources.ts";
+import { parseOptions } from "#api/node/subcommand.ts";
 import { SCENARIOS } from "#catalog/scenarios.ts";
-import { readResources } from "#worker/node/resources.ts";
-import { parseOptions } from "#worker/node/subcommand.ts";
 import { compare, type EngineOutcome, planOf, renderComparison } from "./engines.ts";
 import { perform, type RunAnswer } from "./perform.ts";
 import { ENGINE_NAMES } from "./places.ts";

@@ -1,15 +1,15 @@
 /** `engines`: the same runs in Node, Chromium, Firefox and WebKit; their hashes must be the same. */
 
 import { formatSeconds } from "#analysis/figures/numbers.ts";
-import { err, ok, type Result } from "#beam/base/index.ts";
-import { withElapsedTime } from "#worker/node/progress.ts";
+import { withElapsedTime } from "#api/node/progress.ts";
 import {
   type CommandBody,
   fail,
   type ParsedOptions,
   parseOptions,
   wholeNumbers,
-} from "#worker/node/subcommand.ts";
+} from "#api/node/subcommand.ts";
+import { err, ok, type Result } from "#beam/base/index.ts";
 import type { RunAnswer } from "./perform.ts";
 import { ENGINE_NAMES, type EngineName, findPlace, type Place } from "./places.ts";
 import { type EngineRun, RUNS, runList } from "./run-list.ts";

@@ -1,6 +1,7 @@
 /** The engines that runs are compared in: this Node process, and browsers. */
 
 import { setImmediate as nextTurn } from "node:timers/promises";
+import { readResources } from "#api/node/resources.ts";
 import {
   BROWSER_NAMES,
   type BrowserName,
@@ -8,7 +9,6 @@ import {
   findBrowser,
 } from "#cli/browser/browser-command.ts";
 import { type BrowserSession, browserSession } from "#cli/browser/browser-session.ts";
-import { readResources } from "#worker/node/resources.ts";
 import type { RunTask, TaskAnswer } from "./engines.worker.ts";
 import { perform, type RunAnswer } from "./perform.ts";
 import { type EngineRun, scenarioNamed } from "./run-list.ts";

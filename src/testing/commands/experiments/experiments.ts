@@ -2,15 +2,7 @@
 
 import { formatSeconds } from "#analysis/figures/numbers.ts";
 import type { SeededBug } from "#analysis/seeded-bug.ts";
-import { unknownSeededBug } from "#api/run-setup.ts";
-import { err, ok, type Result } from "#beam/base/index.ts";
-import { overridesIn } from "#beam/world/parameter-defaults.ts";
-import { findScenario } from "#catalog/scenarios.ts";
-import { findSeededBug, SEEDED_BUGS } from "#catalog/seeded-bugs.ts";
-import { askInPage } from "#cli/browser/workers-in-page.ts";
-import { startExperimentThread } from "#cli/experiments/threads.ts";
-import { configure, impliedScenario } from "#cli/settings.ts";
-import { withElapsedTime } from "#worker/node/progress.ts";
+import { withElapsedTime } from "#api/node/progress.ts";
 import {
   type CommandBody,
   durationOption,
@@ -19,7 +11,15 @@ import {
   type ParsedOptions,
   parseOptions,
   wholeNumbers,
-} from "#worker/node/subcommand.ts";
+} from "#api/node/subcommand.ts";
+import { unknownSeededBug } from "#api/run-setup.ts";
+import { err, ok, type Result } from "#beam/base/index.ts";
+import { overridesIn } from "#beam/world/parameter-defaults.ts";
+import { findScenario } from "#catalog/scenarios.ts";
+import { findSeededBug, SEEDED_BUGS } from "#catalog/seeded-bugs.ts";
+import { askInPage } from "#cli/browser/workers-in-page.ts";
+import { startExperimentThread } from "#cli/experiments/threads.ts";
+import { configure, impliedScenario } from "#cli/settings.ts";
 import { isCalm, watchNeighbours } from "../bench/neighbours.ts";
 import type { PoolAnswer, PoolOrder } from "./pool.worker.ts";
 import { measurePool, type PoolPlan, type PoolRound, type PoolSpeed, type Taken } from "./pool-speed.ts";

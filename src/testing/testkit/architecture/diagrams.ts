@@ -67,8 +67,8 @@ export const LAYER_ROWS: readonly (readonly LayerBox[])[] = [
       "shared view",
     ),
   ],
-  [group("api/", "the public API, and the loading of users' code", "api", "user code")],
-  [group("worker/", "protocol, run host, shared views and sandbox", "worker", "node host", "lab model")],
+  [group("api/", "the public API, and the loading of users' code", "api", "user code", "node host")],
+  [group("worker/", "protocol, run host, shared views and sandbox", "worker")],
   [
     group(
       "elixir/",
@@ -80,7 +80,15 @@ export const LAYER_ROWS: readonly (readonly LayerBox[])[] = [
       "platform console",
     ),
   ],
-  [group("analysis/", "runs, time travel, incidents, experiments and exports", "analysis", "promql")],
+  [
+    group(
+      "analysis/",
+      "runs, time travel, incidents, experiments and exports",
+      "analysis",
+      "promql",
+      "lab model",
+    ),
+  ],
   [
     group(
       "mabeam/",
@@ -101,7 +109,7 @@ export const LAYER_ROWS: readonly (readonly LayerBox[])[] = [
       "security",
     ),
   ],
-  [group("ml/", "networks, trees, samplers, tables and scoring", "ml", "tables", "drawing")],
+  [group("ml/", "networks, trees, samplers, tables and scoring", "ml", "tables", "drawing", "simd")],
   [group("beam/", "processes, OTP behaviours and the network", "world", "otp", "kernel", "numeric", "base")],
 ];
 

@@ -1,12 +1,12 @@
 /** Replays a failure from nothing but the text of its journal. */
 
+import type { LabFailure } from "#analysis/labs/results.ts";
 import { Run } from "#analysis/run/run.ts";
 import { fileNameOf } from "#beam/world/attachments.ts";
 import { CORE_ACTIONS } from "#beam/world/faults/core-actions.ts";
 import { parseJournal } from "#beam/world/journal.ts";
 import { resolveParameters } from "#beam/world/scenario.ts";
 import { journalOfFailure } from "#worker/labs/lab-files.ts";
-import type { LabFailure } from "#worker/labs/model/results.ts";
 import { loadLab, loadSolution } from "../load-lab.ts";
 
 export async function openFailure(

@@ -1,8 +1,8 @@
 /** A small lab and its solutions as text, with parts that a test replaces. */
 
-import { type CheckOptions, checkSteps, runSeed } from "#worker/labs/model/check.ts";
-import { type LabSession, stageOf } from "#worker/labs/model/lab.ts";
-import type { LabResult } from "#worker/labs/model/results.ts";
+import { type CheckOptions, checkSteps, runSeed } from "#analysis/labs/check.ts";
+import { type LabSession, stageOf } from "#analysis/labs/lab.ts";
+import type { LabResult } from "#analysis/labs/results.ts";
 import type { UserCode } from "#worker/user-code.ts";
 import { loadLab, loadSolution } from "../load-lab.ts";
 

@@ -1,11 +1,11 @@
 /** The solutions of a built-in lab that its tests check: the right ones, and those that must fail. */
 
 import { existsSync, readFileSync } from "node:fs";
+import type { Lab } from "#analysis/labs/lab.ts";
+import type { LabLanguage } from "#analysis/labs/results.ts";
 import type { LabEntry } from "#catalog/lab-entry.ts";
 import { LABS } from "#catalog/labs.ts";
 import { labFileName } from "#worker/labs/lab-files.ts";
-import type { Lab } from "#worker/labs/model/lab.ts";
-import type { LabLanguage } from "#worker/labs/model/results.ts";
 import type { UserCode } from "#worker/user-code.ts";
 
 export interface TestedSolution extends UserCode {

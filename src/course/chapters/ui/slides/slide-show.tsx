@@ -6,8 +6,8 @@ import { NotesWindow, useNotesPlace } from "#dashboard/parts/presenter/notes-win
 import { isWithin, useRemoteKeys } from "#dashboard/parts/presenter/use-remote-keys.ts";
 import { Button, IconButton } from "#dashboard/parts/widgets/button.tsx";
 import { Icon } from "#dashboard/parts/widgets/icon.tsx";
-import { uiStore } from "#dashboard/shell/state/hooks.ts";
-import { openCourse } from "#dashboard/shell/state/open-course.ts";
+import { uiStore } from "#dashboard/state/hooks.ts";
+import { openCourse } from "#dashboard/state/open-course.ts";
 import { keepParts } from "#worker/keep-offline.ts";
 import { currentClass } from "../../../class/ui/live/current-class.ts";
 import { needsSandbox } from "../../host/needs-sandbox.ts";

@@ -4,7 +4,7 @@
  */
 
 import type { ComponentType } from "react";
-import type { Session } from "#dashboard/shell/state/session.ts";
+import type { Session } from "#dashboard/state/session.ts";
 import type { Student } from "../../model/presenter.ts";
 import type { ActivityRules } from "../../model/rules.ts";
 

@@ -6,7 +6,7 @@
 
 import * as v from "valibot";
 import { createStore, type StoreApi } from "zustand/vanilla";
-import { storedRecord, validItems } from "#dashboard/shell/storage/stored-record.ts";
+import { storedRecord, validItems } from "#dashboard/state/storage/stored-record.ts";
 import type { Tally } from "./tally.ts";
 
 /**

@@ -3,7 +3,7 @@ import { useEffect, useRef, useState } from "react";
 import { Button } from "#dashboard/parts/widgets/button.tsx";
 import { QrCode } from "#dashboard/parts/widgets/qr-code.tsx";
 import { useCloseOnBack } from "#dashboard/parts/widgets/use-close-on-back.ts";
-import { isLoopback } from "#dashboard/shell/state/loopback.ts";
+import { isLoopback } from "#dashboard/state/loopback.ts";
 import { spacedCode } from "../../model/protocol.ts";
 import type { SiteRelay } from "../../model/site.ts";
 

@@ -1,9 +1,9 @@
 /** A live class in this tab: connects the presenter's end to storage, to the activities and to a store for the screen. */
 
 import { createStore, type StoreApi } from "zustand/vanilla";
-import { uiStore } from "#dashboard/shell/state/hooks.ts";
-import type { Session } from "#dashboard/shell/state/session.ts";
-import { addNotice } from "#dashboard/shell/state/ui-store.ts";
+import { uiStore } from "#dashboard/state/hooks.ts";
+import type { Session } from "#dashboard/state/session.ts";
+import { addNotice } from "#dashboard/state/ui-store.ts";
 import { announceEnd } from "../../model/announce-end.ts";
 import { type ClassView, Presenter, type SavedClass } from "../../model/presenter.ts";
 import { parseFields } from "../../model/protocol.ts";

@@ -3,7 +3,7 @@
 import { render, screen } from "@testing-library/react";
 import { expect, test, vi } from "vitest";
 import { createStore } from "zustand/vanilla";
-import { SessionProvider } from "#dashboard/shell/session-context.tsx";
+import { SessionProvider } from "#dashboard/state/session-context.tsx";
 import { openClass } from "./live-class.ts";
 import { LivePanel } from "./live-panel.tsx";
 

@@ -3,7 +3,7 @@ import { useCallback, useEffect, useRef, useState } from "react";
 import { useStore } from "zustand";
 import { TabList, TabPanel, Tabs } from "#dashboard/parts/aria/tabs.tsx";
 import { Button } from "#dashboard/parts/widgets/button.tsx";
-import { useSession } from "#dashboard/shell/session-context.tsx";
+import { useSession } from "#dashboard/state/session-context.tsx";
 import { keepFocus } from "../../model/keep-focus.ts";
 import { spacedCode } from "../../model/protocol.ts";
 import { ACTIVITIES } from "./activities/index.ts";

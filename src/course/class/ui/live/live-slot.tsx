@@ -1,8 +1,8 @@
 /** Shows the panel of a live class, or the tallies that a recorded class left in the run. Both are fetched on demand. */
 
 import { useEffect } from "react";
-import { lazyComponent } from "#dashboard/shell/loading/lazy-component.tsx";
-import { uiStore, useAssigns, useUi } from "#dashboard/shell/state/hooks.ts";
+import { lazyComponent } from "#dashboard/parts/loading/lazy-component.tsx";
+import { uiStore, useAssigns, useUi } from "#dashboard/state/hooks.ts";
 import { readSavedClass } from "./saved-class.ts";
 
 const LivePanel = lazyComponent(async () => (await import("./live-panel.tsx")).LivePanel, {

@@ -1,8 +1,8 @@
 /** Teach's tab that starts a live class, or says how to get the relay that one needs. */
 import { useEffect, useState } from "react";
 import { Button } from "#dashboard/parts/widgets/button.tsx";
-import { uiStore, useUi } from "#dashboard/shell/state/hooks.ts";
-import { isLoopback } from "#dashboard/shell/state/loopback.ts";
+import { uiStore, useUi } from "#dashboard/state/hooks.ts";
+import { isLoopback } from "#dashboard/state/loopback.ts";
 import { fetchRelay } from "../../model/site.ts";
 
 const start = () => uiStore.setState({ isClassLive: true, teachOpen: false });

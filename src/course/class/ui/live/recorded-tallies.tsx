@@ -5,8 +5,8 @@
 import { isSameAction } from "#beam/world/faults/action.ts";
 import { Button } from "#dashboard/parts/widgets/button.tsx";
 import { formatTime } from "#dashboard/parts/widgets/format.ts";
-import { useSession } from "#dashboard/shell/session-context.tsx";
-import { uiStore, useAssigns, useRun } from "#dashboard/shell/state/hooks.ts";
+import { uiStore, useAssigns, useRun } from "#dashboard/state/hooks.ts";
+import { useSession } from "#dashboard/state/session-context.tsx";
 import { CopyRows } from "../teach/copy-rows.tsx";
 import { HistogramBars } from "../teach/histogram.tsx";
 import { barsOfTally, rowsOfTallies, type Tally } from "./tally.ts";

@@ -1,6 +1,6 @@
 /** Keeps a live class in session storage: it survives a reload, and its nicknames go when the tab does. */
 
-import { isInnerPage } from "#dashboard/shell/saved/tab.ts";
+import { isInnerPage } from "#dashboard/state/saved/tab.ts";
 
 const STORAGE_KEY = "mabeam.class";
 

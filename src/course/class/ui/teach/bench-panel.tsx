@@ -6,14 +6,14 @@
 import { type ReactNode, useEffect } from "react";
 import { useStore } from "zustand";
 import { TabList, TabPanel, Tabs } from "#dashboard/parts/aria/tabs.tsx";
+import { lazyComponent } from "#dashboard/parts/loading/lazy-component.tsx";
 import { Button, IconButton } from "#dashboard/parts/widgets/button.tsx";
 import { Icon } from "#dashboard/parts/widgets/icon.tsx";
 import { usePanelFocus } from "#dashboard/parts/widgets/panel-focus.ts";
-import { lazyComponent } from "#dashboard/shell/loading/lazy-component.tsx";
 import { listFigureEntries } from "#dashboard/shell/menus/share-entries.ts";
-import { useSession } from "#dashboard/shell/session-context.tsx";
-import { uiStore, useRun } from "#dashboard/shell/state/hooks.ts";
-import { startPresenting } from "#dashboard/shell/state/start-presenting.ts";
+import { uiStore, useRun } from "#dashboard/state/hooks.ts";
+import { useSession } from "#dashboard/state/session-context.tsx";
+import { startPresenting } from "#dashboard/state/start-presenting.ts";
 import { keepFocus } from "../../model/keep-focus.ts";
 import { LiveTab } from "../live/live-tab.tsx";
 import { PastClasses } from "../live/past-classes.tsx";

@@ -8,11 +8,11 @@
  */
 import * as v from "valibot";
 import type { StoreApi } from "zustand/vanilla";
-import { LOCKS, type Lock, PARTS, type Part } from "#dashboard/shell/state/display.ts";
-import { uiStore } from "#dashboard/shell/state/hooks.ts";
-import { addNotice } from "#dashboard/shell/state/ui-store.ts";
-import { changedFields, createSharedStore, type Versions } from "#dashboard/shell/storage/shared-store.ts";
-import { fieldsOf, isText, validItems } from "#dashboard/shell/storage/stored-record.ts";
+import { LOCKS, type Lock, PARTS, type Part } from "#dashboard/state/display.ts";
+import { uiStore } from "#dashboard/state/hooks.ts";
+import { changedFields, createSharedStore, type Versions } from "#dashboard/state/storage/shared-store.ts";
+import { fieldsOf, isText, validItems } from "#dashboard/state/storage/stored-record.ts";
+import { addNotice } from "#dashboard/state/ui-store.ts";
 import type { Slide } from "../../results/deck.ts";
 
 const TABS = ["present", "questions", "link", "answers", "live"] as const;

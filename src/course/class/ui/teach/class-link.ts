@@ -1,9 +1,9 @@
 /** The quiz link: the run that is open, up to the first question, with what is locked and hidden. */
 
-import { WHOLE_PAGE } from "#dashboard/shell/state/display.ts";
-import { withEndCheck } from "#dashboard/shell/state/link-fields.ts";
-import { addressOfHash, changedHash } from "#dashboard/shell/state/run-spec.ts";
-import type { RunStore } from "#dashboard/shell/state/run-store.ts";
+import { WHOLE_PAGE } from "#dashboard/state/display.ts";
+import { withEndCheck } from "#dashboard/state/link-fields.ts";
+import { addressOfHash, changedHash } from "#dashboard/state/run-spec.ts";
+import type { RunStore } from "#dashboard/state/run-store.ts";
 import type { InputRecord } from "#worker/protocol.ts";
 import { type Sheet, writeSheet } from "../../results/sheet.ts";
 import type { Bench } from "./bench-store.ts";

@@ -5,7 +5,7 @@
  */
 
 import { createStore, type StoreApi } from "zustand/vanilla";
-import { changedFields } from "#dashboard/shell/storage/shared-store.ts";
+import { changedFields } from "#dashboard/state/storage/shared-store.ts";
 import {
   fieldsOf,
   isObject,
@@ -13,8 +13,8 @@ import {
   storedRecord,
   validEntries,
   validItems,
-} from "#dashboard/shell/storage/stored-record.ts";
-import { followOtherTabs } from "#dashboard/shell/storage/stored-text.ts";
+} from "#dashboard/state/storage/stored-record.ts";
+import { followOtherTabs } from "#dashboard/state/storage/stored-text.ts";
 
 export interface Work {
   readonly name: string;

@@ -1,10 +1,10 @@
 /** The button that copies a class's answers for a spreadsheet. Where the clipboard is blocked, it downloads them. */
 
 import { tabSeparated } from "#beam/base/index.ts";
+import { saveFile } from "#dashboard/parts/save-file.ts";
 import { Button } from "#dashboard/parts/widgets/button.tsx";
-import { saveFile } from "#dashboard/shell/save-file.ts";
-import { uiStore } from "#dashboard/shell/state/hooks.ts";
-import { addNotice } from "#dashboard/shell/state/ui-store.ts";
+import { uiStore } from "#dashboard/state/hooks.ts";
+import { addNotice } from "#dashboard/state/ui-store.ts";
 
 export function CopyRows({ rows }: { readonly rows: readonly (readonly string[])[] }) {
   const copy = async (): Promise<void> => {

@@ -1,15 +1,15 @@
 /** The quiz link and its QR code, with the options that lock or hide parts of the dashboard. */
 
 import { useStore } from "zustand";
+import { lazyComponent } from "#dashboard/parts/loading/lazy-component.tsx";
 import { Button } from "#dashboard/parts/widgets/button.tsx";
-import { lazyComponent } from "#dashboard/shell/loading/lazy-component.tsx";
-import { useSession } from "#dashboard/shell/session-context.tsx";
-import { LOCKS, type Lock, PARTS, type Part } from "#dashboard/shell/state/display.ts";
-import { runStore, uiStore, useAssigns, useRun } from "#dashboard/shell/state/hooks.ts";
-import { isLoopback } from "#dashboard/shell/state/loopback.ts";
-import { addNotice } from "#dashboard/shell/state/ui-store.ts";
-import { LINK_LENGTH_MAX } from "#dashboard/shell/state/url-state.ts";
-import { noteDeliberateSave } from "#dashboard/shell/storage/persistence.ts";
+import { LOCKS, type Lock, PARTS, type Part } from "#dashboard/state/display.ts";
+import { runStore, uiStore, useAssigns, useRun } from "#dashboard/state/hooks.ts";
+import { isLoopback } from "#dashboard/state/loopback.ts";
+import { useSession } from "#dashboard/state/session-context.tsx";
+import { noteDeliberateSave } from "#dashboard/state/storage/persistence.ts";
+import { addNotice } from "#dashboard/state/ui-store.ts";
+import { LINK_LENGTH_MAX } from "#dashboard/state/url-state.ts";
 import { type Bench, benchStore, remember } from "./bench-store.ts";
 import { classHash } from "./class-link.ts";
 import { sheetOf } from "./draft.ts";

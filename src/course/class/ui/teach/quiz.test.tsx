@@ -3,11 +3,11 @@
 import { cleanup, fireEvent, render, screen, waitFor } from "@testing-library/react";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { SCENARIO_OUTLINES } from "#catalog/outlines.ts";
-import { SessionProvider } from "#dashboard/shell/session-context.tsx";
-import { runStore, uiStore } from "#dashboard/shell/state/hooks.ts";
-import { addressOfHash } from "#dashboard/shell/state/run-spec.ts";
-import { INITIAL_UI } from "#dashboard/shell/state/ui-store.ts";
-import { persistenceStore } from "#dashboard/shell/storage/persistence.ts";
+import { runStore, uiStore } from "#dashboard/state/hooks.ts";
+import { addressOfHash } from "#dashboard/state/run-spec.ts";
+import { SessionProvider } from "#dashboard/state/session-context.tsx";
+import { persistenceStore } from "#dashboard/state/storage/persistence.ts";
+import { INITIAL_UI } from "#dashboard/state/ui-store.ts";
 import { runFixture } from "#testing/testkit/assigns/run.ts";
 import { fakeStorage, unreadableTexts } from "#testing/testkit/local-storage.ts";
 import { recordingSession } from "#testing/testkit/session-fixture.ts";

@@ -1,7 +1,7 @@
 /** Shows Teach, or a link's questions for a class, in the place of the inspector. Both are fetched on demand. */
 
-import { lazyComponent } from "#dashboard/shell/loading/lazy-component.tsx";
-import { uiStore, useUi } from "#dashboard/shell/state/hooks.ts";
+import { lazyComponent } from "#dashboard/parts/loading/lazy-component.tsx";
+import { uiStore, useUi } from "#dashboard/state/hooks.ts";
 import "./panel-layout.css";
 
 const BenchPanel = lazyComponent(async () => (await import("./bench-panel.tsx")).BenchPanel, {

@@ -4,7 +4,7 @@ import type { OpenRequest, TableWorkerApi } from "#worker/attachments/table.work
 import { changeSettings, chooseHeader, chooseReading, openFile, openSaved, useDraft } from "./data-draft.ts";
 
 const expose = vi.hoisted(() => vi.fn());
-vi.mock("../../../shell/storage/persistence.ts", () => ({ noteDeliberateSave: vi.fn() }));
+vi.mock("../../../state/storage/persistence.ts", () => ({ noteDeliberateSave: vi.fn() }));
 vi.mock("#worker/resources.ts", () => ({ loadResource: async () => Buffer.from("a,y\n1,2\n") }));
 vi.mock("comlink", () => ({ expose, transfer: (value: unknown) => value }));
 // The worker's code runs in the test's thread.

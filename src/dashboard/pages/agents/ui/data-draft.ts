@@ -14,7 +14,7 @@ import { storeAttachment } from "#worker/attachments/store.ts";
 import type { WorkbookFacts } from "#worker/attachments/table-file.ts";
 import type { ReadingChoice } from "#worker/attachments/table-name.ts";
 import { loadResource } from "#worker/resources.ts";
-import { noteDeliberateSave } from "../../../shell/storage/persistence.ts";
+import { noteDeliberateSave } from "../../../state/storage/persistence.ts";
 
 export type DataTab = "data" | "model" | "predict";
 

@@ -3,9 +3,9 @@
 import { err, ok, type Result } from "#beam/base/index.ts";
 import { contentHashOf, isReference } from "#beam/world/attachments.ts";
 import { counted } from "../../../parts/widgets/words.ts";
-import { type DataRequest, useDataRequest } from "../../../shell/saved/data-requests.ts";
-import { findItem, loadSavedFile, saveItem } from "../../../shell/saved/saved-work.ts";
-import { remember } from "../../../shell/saved/tab.ts";
+import { type DataRequest, useDataRequest } from "../../../state/saved/data-requests.ts";
+import { findItem, loadSavedFile, saveItem } from "../../../state/saved/saved-work.ts";
+import { remember } from "../../../state/saved/tab.ts";
 import { type DataTab, type DEFAULT_SETTINGS, openSaved, openTab, useDraft } from "./data-draft.ts";
 
 interface SavedTable {

@@ -17,9 +17,9 @@ import { EmptyState } from "../../../parts/widgets/empty-state.tsx";
 import { formatCount, formatDuration, formatTime } from "../../../parts/widgets/format.ts";
 import { useMedia } from "../../../parts/widgets/use-media.ts";
 import { usePush } from "../../../parts/widgets/use-push.ts";
-import { pagesOf } from "../../../shell/navigation/index.ts";
-import { uiStore, useRun } from "../../../shell/state/hooks.ts";
-import { type Params, setPage, setParams } from "../../../shell/state/ui-store.ts";
+import { uiStore, useRun } from "../../../state/hooks.ts";
+import { pagesOf } from "../../../state/navigation/index.ts";
+import { type Params, setPage, setParams } from "../../../state/ui-store.ts";
 import { RevealedDetails } from "../../shared/ui/revealed-details.tsx";
 import {
   type DecisionLog,

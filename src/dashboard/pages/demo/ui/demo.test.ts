@@ -4,8 +4,8 @@
 import { cleanup, fireEvent, renderHook } from "@testing-library/react";
 import { afterEach, expect, onTestFinished, test, vi } from "vitest";
 import { recordingSession } from "#testing/testkit/session-fixture.ts";
-import { runStore } from "../../../shell/state/hooks.ts";
-import { EMPTY_RUN } from "../../../shell/state/run-store.ts";
+import { runStore } from "../../../state/hooks.ts";
+import { EMPTY_RUN } from "../../../state/run-store.ts";
 import { CAPTIONS } from "./captions.ts";
 import { useKeys } from "./demo.tsx";
 import { createDirector } from "./director.ts";

@@ -10,12 +10,12 @@
 
 import { createStore, type StoreApi } from "zustand/vanilla";
 import { DAY } from "#analysis/variants/day.ts";
-import { bindToRun } from "../../../shell/state/bound-session.ts";
-import { runStore, uiStore } from "../../../shell/state/hooks.ts";
-import { addressOfHash } from "../../../shell/state/run-spec.ts";
-import type { Session } from "../../../shell/state/session.ts";
-import { LANDING_RUN } from "../../../shell/state/session-address.ts";
-import { setParams } from "../../../shell/state/ui-store.ts";
+import { bindToRun } from "../../../state/bound-session.ts";
+import { runStore, uiStore } from "../../../state/hooks.ts";
+import { addressOfHash } from "../../../state/run-spec.ts";
+import type { Session } from "../../../state/session.ts";
+import { LANDING_RUN } from "../../../state/session-address.ts";
+import { setParams } from "../../../state/ui-store.ts";
 import { type Facts, factsOf, TOGETHER } from "./facts.ts";
 import { DAY_END_US, SCENES, type Scene, SUBJECT_PAGES } from "./scenes.ts";
 

@@ -5,7 +5,7 @@ import type { TrafficSecond } from "#analysis/cluster/traffic.ts";
 import { findResponse, type Incident, type ResponseOf } from "#analysis/incident/incident.ts";
 import type { AssignsByView } from "#worker/assigns/views.ts";
 import type { InputRecord } from "#worker/protocol.ts";
-import type { RunState } from "../../../shell/state/run-store.ts";
+import type { RunState } from "../../../state/run-store.ts";
 
 type OverviewData = NonNullable<AssignsByView["overview"]["data"]>;
 

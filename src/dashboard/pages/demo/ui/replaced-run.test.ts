@@ -4,9 +4,9 @@ import { afterEach, beforeEach, expect, test } from "vitest";
 import { SUMMARIES } from "#catalog/summaries.ts";
 import { runFixture } from "#testing/testkit/assigns/run.ts";
 import { recordingSession } from "#testing/testkit/session-fixture.ts";
-import { runStore, uiStore } from "../../../shell/state/hooks.ts";
-import { defaultAddress } from "../../../shell/state/session-address.ts";
-import { writeAddress } from "../../../shell/state/url-state.ts";
+import { runStore, uiStore } from "../../../state/hooks.ts";
+import { defaultAddress } from "../../../state/session-address.ts";
+import { writeAddress } from "../../../state/url-state.ts";
 import { rememberRun } from "./demo.tsx";
 
 const CRASH = { atUs: 1_000_000, action: { kind: "crash_node", target: "n2" } };

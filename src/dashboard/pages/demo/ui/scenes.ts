@@ -4,8 +4,8 @@ import { findResponse } from "#analysis/incident/incident.ts";
 import { DAY } from "#analysis/variants/day.ts";
 import { SECOND_US } from "#beam/base/index.ts";
 import type { Action } from "#worker/protocol.ts";
-import type { PageId } from "../../../shell/navigation/index.ts";
-import type { Params } from "../../../shell/state/ui-store.ts";
+import type { PageId } from "../../../state/navigation/index.ts";
+import type { Params } from "../../../state/ui-store.ts";
 import type { CAPTIONS } from "./captions.ts";
 import { type Facts, isRescued, newestInput } from "./facts.ts";
 

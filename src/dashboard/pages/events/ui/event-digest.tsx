@@ -8,7 +8,7 @@ import { Button } from "../../../parts/widgets/button.tsx";
 import { Icon } from "../../../parts/widgets/icon.tsx";
 import { usePush } from "../../../parts/widgets/use-push.ts";
 import { isEvent } from "../../../parts/widgets/why-messages.ts";
-import { useUi } from "../../../shell/state/hooks.ts";
+import { useUi } from "../../../state/hooks.ts";
 import { openPage } from "../../shared/ui/page-elements.tsx";
 import type { Digest, DigestRow } from "../view/event-digest.ts";
 import "./event-digest.css";

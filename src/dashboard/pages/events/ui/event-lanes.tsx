@@ -7,12 +7,12 @@ import { SECOND_US } from "#beam/base/index.ts";
 import type { MarkKind, TimelineMark } from "#worker/assigns/views.ts";
 import { useTextScale, useWidth } from "../../../parts/charts/use-width.ts";
 import { useMarks } from "../../../parts/event-lists.tsx";
+import { MarkGlyph } from "../../../parts/mark-key.tsx";
+import { type Axis, ticksOf, xOf } from "../../../parts/strip/strip-axis.ts";
+import { layMarks, MARK_KINDS, MARK_STYLES } from "../../../parts/strip/strip-marks.ts";
 import { formatTime } from "../../../parts/widgets/format.ts";
-import { MarkGlyph } from "../../../shell/mark-key.tsx";
-import { useSession } from "../../../shell/session-context.tsx";
-import { useAssigns } from "../../../shell/state/hooks.ts";
-import { type Axis, ticksOf, xOf } from "../../../shell/strip-axis.ts";
-import { layMarks, MARK_KINDS, MARK_STYLES } from "../../../shell/strip-marks.ts";
+import { useAssigns } from "../../../state/hooks.ts";
+import { useSession } from "../../../state/session-context.tsx";
 import type { IncidentSpan } from "../view/event-digest.ts";
 import "./event-lanes.css";
 

@@ -5,9 +5,9 @@ import { eventsFixture } from "#testing/testkit/assigns/events.ts";
 import { recordingSession } from "#testing/testkit/session-fixture.ts";
 import type { EventRow, EventsAssigns } from "#worker/assigns/views.ts";
 import type { PageProps } from "../../../page.ts";
-import { SessionProvider } from "../../../shell/session-context.tsx";
-import { uiStore } from "../../../shell/state/hooks.ts";
-import { INITIAL_UI } from "../../../shell/state/ui-store.ts";
+import { uiStore } from "../../../state/hooks.ts";
+import { SessionProvider } from "../../../state/session-context.tsx";
+import { INITIAL_UI } from "../../../state/ui-store.ts";
 import { PageComponent } from "./events-page.tsx";
 
 beforeEach(() => void vi.useFakeTimers());

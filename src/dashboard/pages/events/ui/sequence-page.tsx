@@ -11,8 +11,8 @@ import { Button } from "../../../parts/widgets/button.tsx";
 import { formatCount, formatTime } from "../../../parts/widgets/format.ts";
 import { usePush } from "../../../parts/widgets/use-push.ts";
 import { counted } from "../../../parts/widgets/words.ts";
-import { useSession } from "../../../shell/session-context.tsx";
-import { bindToRun } from "../../../shell/state/bound-session.ts";
+import { bindToRun } from "../../../state/bound-session.ts";
+import { useSession } from "../../../state/session-context.tsx";
 import "./sequence-page.css";
 
 /** Rows that move faster cannot be read or pressed. */

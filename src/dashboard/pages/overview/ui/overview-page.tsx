@@ -11,7 +11,7 @@ import { PredictionSlot } from "../../../parts/slots/prediction-slot.ts";
 import { PageIntro } from "../../../parts/story-cards.tsx";
 import { Button } from "../../../parts/widgets/button.tsx";
 import { usePush } from "../../../parts/widgets/use-push.ts";
-import { useRun } from "../../../shell/state/hooks.ts";
+import { useRun } from "../../../state/hooks.ts";
 import { FaultButtons } from "../../shared/ui/fault-buttons.tsx";
 import { NoPlatform, openPage } from "../../shared/ui/page-elements.tsx";
 import type { OverviewData } from "../view/assigns.ts";

@@ -3,8 +3,8 @@
 import type { ReactNode } from "react";
 import { codeIn, EXAMPLE_PROJECTS } from "#worker/user-code.ts";
 import { Button } from "../../../parts/widgets/button.tsx";
-import { useSession } from "../../../shell/session-context.tsx";
-import { useRun } from "../../../shell/state/hooks.ts";
+import { useRun } from "../../../state/hooks.ts";
+import { useSession } from "../../../state/session-context.tsx";
 
 /** The picture shows that the name is lost, but not which call loses it. */
 const SINGLETON_BUG = "The bug: after a split, the losing scheduler unregisters the winner’s name.";

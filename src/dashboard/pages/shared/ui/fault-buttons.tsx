@@ -2,9 +2,9 @@
 
 import { memo, type ReactNode, useRef, useState } from "react";
 import type { Action } from "#worker/protocol.ts";
+import { lazyComponent } from "../../../parts/loading/lazy-component.tsx";
 import { useEarlyPress } from "../../../parts/picture/use-early-press.ts";
 import { Icon } from "../../../parts/widgets/icon.tsx";
-import { lazyComponent } from "../../../shell/loading/lazy-component.tsx";
 import type { Offer, Offers } from "../view/offers.ts";
 import "./fault-buttons.css";
 

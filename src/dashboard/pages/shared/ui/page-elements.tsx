@@ -5,9 +5,9 @@ import { formatExactSeconds } from "#analysis/figures/numbers.ts";
 import type { Stat } from "../../../parts/stat-cards.tsx";
 import type { Column } from "../../../parts/table.tsx";
 import { EmptyState } from "../../../parts/widgets/empty-state.tsx";
-import type { PageId } from "../../../shell/navigation/index.ts";
-import { uiStore } from "../../../shell/state/hooks.ts";
-import { type Params, setPage, setParams } from "../../../shell/state/ui-store.ts";
+import { uiStore } from "../../../state/hooks.ts";
+import type { PageId } from "../../../state/navigation/index.ts";
+import { type Params, setPage, setParams } from "../../../state/ui-store.ts";
 import "./page-elements.css";
 
 export function timeColumn<Row>(title: string, atUs: (row: Row) => number): Column<Row> {

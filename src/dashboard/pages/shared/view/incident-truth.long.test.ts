@@ -11,7 +11,7 @@ import { DEFAULT_SCENARIO } from "#catalog/provided.ts";
 import { readAlertHistory, readTuning } from "#mabeam/platform/index.ts";
 import { describeIncident } from "#testing/testkit/incident-words.ts";
 import { optionsFor } from "#testing/testkit/sim/open-run.ts";
-import { parseInputs, writeInputs } from "../../../shell/state/input-codec.ts";
+import { parseInputs, writeInputs } from "../../../state/input-codec.ts";
 import { readActivity } from "../../decisions/view/proposals/activity.ts";
 import { readTrialSpans } from "./trial-spans.ts";
 

@@ -8,8 +8,8 @@ import { RELATION_WORDS } from "../../../parts/picture/supervision/row-messages.
 import { nodeOf } from "../../../parts/picture/supervision/tree-entries.ts";
 import type { Subject } from "../../../parts/picture/supervision/use-subject.ts";
 import { Button } from "../../../parts/widgets/button.tsx";
-import { uiStore } from "../../../shell/state/hooks.ts";
-import { setPage, setParams } from "../../../shell/state/ui-store.ts";
+import { uiStore } from "../../../state/hooks.ts";
+import { setPage, setParams } from "../../../state/ui-store.ts";
 import { NameLanes } from "../../shared/ui/name-lanes.tsx";
 
 interface SubjectCardsProps extends Pick<PageProps<"supervision">, "assigns" | "select"> {

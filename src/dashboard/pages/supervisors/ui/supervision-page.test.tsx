@@ -3,8 +3,8 @@ import { cleanup, fireEvent, render, screen } from "@testing-library/react";
 import { afterEach, describe, expect, test, vi } from "vitest";
 import { supervisionFixture } from "#testing/testkit/assigns/supervision.ts";
 import type { PageProps } from "../../../page.ts";
-import { runStore } from "../../../shell/state/hooks.ts";
-import { EMPTY_RUN } from "../../../shell/state/run-store.ts";
+import { runStore } from "../../../state/hooks.ts";
+import { EMPTY_RUN } from "../../../state/run-store.ts";
 import { PageComponent } from "./supervision-page.tsx";
 
 afterEach(() => {

@@ -4,8 +4,8 @@ import { use, useEffect, useState } from "react";
 import { EVALUATOR_LABEL } from "#beam/world/console.ts";
 import type { SupervisionAssigns, SupervisionRow } from "#worker/assigns/views.ts";
 import type { PageProps } from "../../../page.ts";
-import { ShowsOpenRun } from "../../../shell/incident-line.tsx";
-import { uiStore } from "../../../shell/state/hooks.ts";
+import { uiStore } from "../../../state/hooks.ts";
+import { ShowsOpenRun } from "../../incident-line.tsx";
 import { labelProcess, nodeOf } from "./tree-entries.ts";
 
 export interface Subject {

@@ -7,10 +7,10 @@ import { labelVariable } from "#analysis/narration/variable-wording.ts";
 import { pluralize } from "#beam/base/index.ts";
 import { runSearch } from "#worker/run-search.ts";
 import { codeIn } from "#worker/user-code.ts";
-import type { Item } from "../../../shell/saved/items.ts";
-import { openMeasurement, saveMeasurement } from "../../../shell/saved/measurements.ts";
-import { askBeforeLeaving } from "../../../shell/saved/tab.ts";
-import { writeSeconds } from "../../../shell/state/virtual-time.ts";
+import type { Item } from "../../../state/saved/items.ts";
+import { openMeasurement, saveMeasurement } from "../../../state/saved/measurements.ts";
+import { askBeforeLeaving } from "../../../state/saved/tab.ts";
+import { writeSeconds } from "../../../state/virtual-time.ts";
 import { openPool } from "../sweep/sweep-store.ts";
 
 export interface StartedSearch {

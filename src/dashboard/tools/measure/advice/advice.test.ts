@@ -6,13 +6,13 @@ import { answerSearch } from "#analysis/experiments/search-answer.ts";
 import { listGrid } from "#analysis/experiments/search-grid.ts";
 import { advisedRun, planSearch } from "#analysis/experiments/search-plan.ts";
 import { ok } from "#beam/base/index.ts";
-import { saveMeasurement } from "../../../shell/saved/measurements.ts";
+import { saveMeasurement } from "../../../state/saved/measurements.ts";
 import { adviceStore, startSearch, stopSearch } from "./advice-store.ts";
 import { plotOf, plottedTrials } from "./plot-data.ts";
 
 const pool = vi.hoisted(() => ({ run: vi.fn(), rest: vi.fn() }));
 vi.mock("../sweep/sweep-store.ts", () => ({ openPool: () => pool }));
-vi.mock("../../../shell/saved/measurements.ts", () => ({ saveMeasurement: vi.fn() }));
+vi.mock("../../../state/saved/measurements.ts", () => ({ saveMeasurement: vi.fn() }));
 
 const domain = { current: 3, min: 0, max: 100, isWhole: true, isLog: false };
 const size = { kind: "variable", name: "size", ...domain, grid: listGrid(domain), suggested: [] };

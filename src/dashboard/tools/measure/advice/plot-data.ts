@@ -15,7 +15,7 @@ import { hasOneValue, type VariableRange } from "#mabeam/tuning/model/index.ts";
 import type { XyAxis, XyData, XyDot, XySeries } from "../../../parts/charts/chart-types.ts";
 import { roundTicks } from "../../../parts/charts/ticks.ts";
 import { fitted, textWidth, withoutOverlap } from "../../../parts/picture/search/scales.ts";
-import { writeSeconds } from "../../../shell/state/virtual-time.ts";
+import { writeSeconds } from "../../../state/virtual-time.ts";
 
 /** The figures by which trials are ranked. */
 export type Figure = "bad" | "tuned";

@@ -1,8 +1,8 @@
 /** The Export menu of a sweep or a search: its figure as an image, and its runs as CSV. */
 
 import type { MenuEntry } from "../../../parts/aria/menu.tsx";
-import { withCode } from "../../../shell/loading/retry.ts";
-import { saveFile } from "../../../shell/save-file.ts";
+import { saveFile } from "../../../parts/save-file.ts";
+import { withCode } from "../../../state/retry.ts";
 
 const IMAGES = [
   ["svg", "The plot, to scale or edit"],
@@ -23,7 +23,7 @@ export function exportEntries(
     run: () =>
       withCode(
         "The export",
-        () => import("../../figure-export/save-figure.ts"),
+        () => import("../../../parts/figure-export/save-figure.ts"),
         ({ saveImage }) => saveImage(kind, figure ? [figure] : [], run),
       ),
   }));

@@ -4,8 +4,8 @@ import type { RunOrder } from "#analysis/experiments/order.ts";
 import { type Factor, findFactor, planSweep, type SweepPlan } from "#analysis/experiments/sweep.ts";
 import { err, type Result, SECOND_US } from "#beam/base/index.ts";
 import type { InputRecord } from "#beam/world/input.ts";
-import type { Params } from "../../../shell/state/ui-store.ts";
-import { parseTime, SEED_MAX } from "../../../shell/state/url-state.ts";
+import type { Params } from "../../../state/ui-store.ts";
+import { parseTime, SEED_MAX } from "../../../state/url-state.ts";
 
 export type SweepForm = Readonly<Record<"vary" | "values" | "seeds" | "until", string>>;
 

@@ -2,14 +2,14 @@
 
 import type { SweepJob } from "#analysis/experiments/sweep.ts";
 import type { SweepRun } from "#analysis/experiments/sweep-runs.ts";
-import { firstPageOfRun, type PageId } from "../../../shell/navigation/index.ts";
-import { identifyRun } from "../../../shell/saved/measurements.ts";
-import { markRunSaved } from "../../../shell/saved/tab.ts";
-import { useSession } from "../../../shell/session-context.tsx";
-import { runStore, uiStore, useAssigns, useRun } from "../../../shell/state/hooks.ts";
-import { compareOnArrival } from "../../../shell/state/open-moment.ts";
-import type { Session } from "../../../shell/state/session.ts";
-import { addNotice, addRunProblem, dismissNotice, isLocked } from "../../../shell/state/ui-store.ts";
+import { runStore, uiStore, useAssigns, useRun } from "../../../state/hooks.ts";
+import { firstPageOfRun, type PageId } from "../../../state/navigation/index.ts";
+import { compareOnArrival } from "../../../state/open-moment.ts";
+import { identifyRun } from "../../../state/saved/measurements.ts";
+import { markRunSaved } from "../../../state/saved/tab.ts";
+import type { Session } from "../../../state/session.ts";
+import { useSession } from "../../../state/session-context.tsx";
+import { addNotice, addRunProblem, dismissNotice, isLocked } from "../../../state/ui-store.ts";
 import type { BaseRun } from "./form.ts";
 
 /** The open run, and the key that identifies it. */

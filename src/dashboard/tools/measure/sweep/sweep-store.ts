@@ -7,11 +7,11 @@ import { pluralize } from "#beam/base/index.ts";
 import { createExperimentPool, type ExperimentPool, poolSizeFor } from "#worker/experiment-pool.ts";
 import { runRefinedSweep, runSweep, type SweepProgress } from "#worker/experiments.ts";
 import { startExperimentWorker } from "#worker/start-experiment-worker.ts";
-import type { Item } from "../../../shell/saved/items.ts";
-import { openMeasurement, saveMeasurement } from "../../../shell/saved/measurements.ts";
-import { askBeforeLeaving } from "../../../shell/saved/tab.ts";
-import type { MeasureRun } from "../../../shell/state/experiment-store.ts";
-import { writeSeconds } from "../../../shell/state/virtual-time.ts";
+import type { MeasureRun } from "../../../state/experiment-store.ts";
+import type { Item } from "../../../state/saved/items.ts";
+import { openMeasurement, saveMeasurement } from "../../../state/saved/measurements.ts";
+import { askBeforeLeaving } from "../../../state/saved/tab.ts";
+import { writeSeconds } from "../../../state/virtual-time.ts";
 import type { SweepForm } from "./form.ts";
 
 /** The page on which a sweep was started. */

@@ -1,8 +1,8 @@
 /** The context that the parts of an open incident share: the player's progress and the actions. */
 import { createContext, use } from "react";
-import { WHOLE_PAGE } from "#dashboard/shell/state/display.ts";
-import { uiStore } from "#dashboard/shell/state/hooks.ts";
-import { type IncidentPlace, writeIncident } from "#dashboard/shell/state/incident-place.ts";
+import { WHOLE_PAGE } from "#dashboard/state/display.ts";
+import { uiStore } from "#dashboard/state/hooks.ts";
+import { type IncidentPlace, writeIncident } from "#dashboard/state/incident-place.ts";
 
 export interface IncidentContextValue {
   readonly place: IncidentPlace;

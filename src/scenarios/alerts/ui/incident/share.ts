@@ -1,8 +1,8 @@
 /** Sharing an incident: a link that opens the same incident for everyone, and copying text to the clipboard. */
 
-import { uiStore } from "#dashboard/shell/state/hooks.ts";
-import { incidentHash } from "#dashboard/shell/state/incident-place.ts";
-import { addNotice } from "#dashboard/shell/state/ui-store.ts";
+import { uiStore } from "#dashboard/state/hooks.ts";
+import { incidentHash } from "#dashboard/state/incident-place.ts";
+import { addNotice } from "#dashboard/state/ui-store.ts";
 import { WORDS } from "./messages.ts";
 
 export function linkTo(seed: number): string {

@@ -3,12 +3,12 @@
 import type { ComponentProps, ReactNode } from "react";
 import { referencesIn } from "#beam/world/attachments.ts";
 import { ModelReportView } from "#dashboard/parts/report/model-report.tsx";
+import { saveFile } from "#dashboard/parts/save-file.ts";
 import type { ModelTools } from "#dashboard/parts/slots/model-tools.ts";
 import { Button } from "#dashboard/parts/widgets/button.tsx";
 import { EmptyState } from "#dashboard/parts/widgets/empty-state.tsx";
-import { saveFile } from "#dashboard/shell/save-file.ts";
-import { useSession } from "#dashboard/shell/session-context.tsx";
-import { openRunOnPage } from "#dashboard/shell/state/bound-session.ts";
+import { openRunOnPage } from "#dashboard/state/bound-session.ts";
+import { useSession } from "#dashboard/state/session-context.tsx";
 import { METRIC_TITLES, metricText, otherSplitsText } from "#ml/scoring/index.ts";
 import { storedBytes } from "#worker/attachments/store.ts";
 import { manifest } from "../../manifest.ts";

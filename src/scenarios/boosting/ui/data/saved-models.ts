@@ -7,13 +7,13 @@
 
 import { ATTACHMENT_BYTES_MAX } from "#beam/base/index.ts";
 import { referencesIn } from "#beam/world/attachments.ts";
-import { type DataRequest, useDataRequest } from "#dashboard/shell/saved/data-requests.ts";
-import { hashOfBytes, hashOfJson, type Item, type ItemContent } from "#dashboard/shell/saved/items.ts";
-import { findFile, findItem, loadSavedFile, saveItem } from "#dashboard/shell/saved/saved-work.ts";
-import { remember, setAtRisk } from "#dashboard/shell/saved/tab.ts";
-import { uiStore } from "#dashboard/shell/state/hooks.ts";
-import { addNotice } from "#dashboard/shell/state/ui-store.ts";
-import { noteDeliberateSave } from "#dashboard/shell/storage/persistence.ts";
+import { uiStore } from "#dashboard/state/hooks.ts";
+import { type DataRequest, useDataRequest } from "#dashboard/state/saved/data-requests.ts";
+import { hashOfBytes, hashOfJson, type Item, type ItemContent } from "#dashboard/state/saved/items.ts";
+import { findFile, findItem, loadSavedFile, saveItem } from "#dashboard/state/saved/saved-work.ts";
+import { remember, setAtRisk } from "#dashboard/state/saved/tab.ts";
+import { noteDeliberateSave } from "#dashboard/state/storage/persistence.ts";
+import { addNotice } from "#dashboard/state/ui-store.ts";
 import { METRIC_TITLES, metricText, otherSplitsText } from "#ml/scoring/index.ts";
 import type { ReadingChoice } from "#worker/attachments/table-name.ts";
 import { migrateModelBytes } from "#worker/attachments/unrecorded-encodings.ts";

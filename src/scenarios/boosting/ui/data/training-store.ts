@@ -9,7 +9,7 @@ import type { JobOutcome, RunOrder } from "#analysis/experiments/order.ts";
 import type { Result } from "#beam/base/index.ts";
 import { givenNameOf } from "#beam/world/attachments.ts";
 import type { Parameters } from "#beam/world/scenario.ts";
-import { DEFAULT_SEED } from "#dashboard/shell/state/session-address.ts";
+import { DEFAULT_SEED } from "#dashboard/state/session-address.ts";
 import type { PlatformParameters } from "#mabeam/platform/index.ts";
 import { createExperimentPool } from "#worker/experiment-pool.ts";
 import { startExperimentWorker } from "#worker/start-experiment-worker.ts";

@@ -1,13 +1,13 @@
 /** Opens one side of a step as the live run or as a program, or a criterion's paired runs in Compare. */
 
 import { expectRefusals } from "#dashboard/parts/faults/outcome-notice.ts";
-import type { PageId } from "#dashboard/shell/navigation/index.ts";
-import { compareStore } from "#dashboard/shell/state/compare-store.ts";
-import { runStore, uiStore } from "#dashboard/shell/state/hooks.ts";
-import type { Session } from "#dashboard/shell/state/session.ts";
-import { addNotice, dismissNotice, type NoticeAction } from "#dashboard/shell/state/ui-store.ts";
-import type { Address } from "#dashboard/shell/state/url-state.ts";
-import type { ComparisonActions } from "#dashboard/tools/compare/use-comparison.ts";
+import { compareStore } from "#dashboard/state/compare-store.ts";
+import { runStore, uiStore } from "#dashboard/state/hooks.ts";
+import type { PageId } from "#dashboard/state/navigation/index.ts";
+import type { Session } from "#dashboard/state/session.ts";
+import { addNotice, dismissNotice, type NoticeAction } from "#dashboard/state/ui-store.ts";
+import type { Address } from "#dashboard/state/url-state.ts";
+import type { ComparisonActions } from "#dashboard/state/use-comparison.ts";
 import { type DEBT_PROGRAMS, openDebtProgram } from "#dashboard/tools/playground/roadmap-code.ts";
 import type { PlatformParameters } from "#mabeam/platform/index.ts";
 import type { ShownRun, Side } from "../../index.ts";

@@ -2,10 +2,10 @@
 
 import { useEffect, useLayoutEffect } from "react";
 import { shortcutFor } from "#dashboard/shell/shortcuts.ts";
-import { NOTHING_CARRIED, namesTourSlide } from "#dashboard/shell/state/carried.ts";
-import { uiStore, useUi } from "#dashboard/shell/state/hooks.ts";
-import { type Params, setParams } from "#dashboard/shell/state/ui-store.ts";
 import { mayRun } from "#dashboard/shell/use-shortcuts.ts";
+import { NOTHING_CARRIED, namesTourSlide } from "#dashboard/state/carried.ts";
+import { uiStore, useUi } from "#dashboard/state/hooks.ts";
+import { type Params, setParams } from "#dashboard/state/ui-store.ts";
 import { findStepOfSlide, STEP_IDS, type StepId } from "../view/steps.ts";
 
 const TURNS: Readonly<Record<string, number>> = { ArrowRight: 1, PageDown: 1, ArrowLeft: -1, PageUp: -1 };

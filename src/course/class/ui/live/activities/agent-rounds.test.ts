@@ -1,8 +1,8 @@
 // When a ballot that waits for students closes, with a fake clock and a run that stays at its hold.
 
 import { beforeEach, expect, it, onTestFinished, vi } from "vitest";
-import { runStore } from "#dashboard/shell/state/hooks.ts";
-import { EMPTY_RUN } from "#dashboard/shell/state/run-store.ts";
+import { runStore } from "#dashboard/state/hooks.ts";
+import { EMPTY_RUN } from "#dashboard/state/run-store.ts";
 import { runRounds } from "./agent-rounds.ts";
 import { NO_ROUNDS, receiveVote } from "./agent-state.ts";
 

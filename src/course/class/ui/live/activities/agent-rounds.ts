@@ -23,8 +23,8 @@
  * @reference plans Votes of a class
  */
 
-import { runStore } from "#dashboard/shell/state/hooks.ts";
-import { watchRun } from "#dashboard/shell/state/run-store.ts";
+import { runStore } from "#dashboard/state/hooks.ts";
+import { watchRun } from "#dashboard/state/run-store.ts";
 import type { BallotAssigns, ClassroomAssigns } from "#worker/assigns/classroom.ts";
 import type { Action } from "#worker/protocol.ts";
 import type { Choice } from "../../../model/activities/agent.ts";

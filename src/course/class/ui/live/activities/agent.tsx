@@ -3,8 +3,8 @@
 import type { ReactNode } from "react";
 import { PlainTable } from "#dashboard/parts/plain-table.tsx";
 import { Button } from "#dashboard/parts/widgets/button.tsx";
-import { bindToRun } from "#dashboard/shell/state/bound-session.ts";
-import { runStore, useAssigns } from "#dashboard/shell/state/hooks.ts";
+import { bindToRun } from "#dashboard/state/bound-session.ts";
+import { runStore, useAssigns } from "#dashboard/state/hooks.ts";
 import type { BallotAssigns, SeatAssigns } from "#worker/assigns/classroom.ts";
 import { type Choice, changesText } from "../../../model/activities/agent.ts";
 import { type ActivityContext, defineActivity } from "../activity.ts";

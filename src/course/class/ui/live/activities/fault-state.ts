@@ -1,6 +1,6 @@
 /** Inject a fault: the permission, the cooldowns and the fixed list, all enforced here in the presenter's tab. */
 
-import { runStore } from "#dashboard/shell/state/hooks.ts";
+import { runStore } from "#dashboard/state/hooks.ts";
 import type { Action } from "#worker/protocol.ts";
 import {
   FAULT_SECONDS,

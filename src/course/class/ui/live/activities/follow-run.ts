@@ -1,7 +1,7 @@
 /** How an activity follows the open run: through the view `classroom`, which is mounted while any of them is open. */
 
-import { runStore } from "#dashboard/shell/state/hooks.ts";
-import { dropView } from "#dashboard/shell/state/run-store.ts";
+import { runStore } from "#dashboard/state/hooks.ts";
+import { dropView } from "#dashboard/state/run-store.ts";
 import type { ClassroomAssigns } from "#worker/assigns/classroom.ts";
 import { FAULT_SECONDS } from "../../../model/activities/fault.ts";
 import type { ActivityContext } from "../activity.ts";

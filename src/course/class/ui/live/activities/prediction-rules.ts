@@ -4,7 +4,7 @@
  * Invariant: until the reveal, nothing that a phone gets depends on the right answer.
  */
 
-import type { Part } from "#dashboard/shell/state/display.ts";
+import type { Part } from "#dashboard/state/display.ts";
 import { isRightAnswer } from "../../../../questions/model/grade.ts";
 import {
   type Asked,

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { packInputs, unpackInputs } from "#dashboard/shell/state/packed-inputs.ts";
+import { packInputs, unpackInputs } from "#dashboard/state/packed-inputs.ts";
 import { describeAnswer } from "../../../../questions/model/question.ts";
 import { guessText } from "../../../model/activities/prediction.ts";
 import type { SheetQuestion } from "../../../results/sheet.ts";

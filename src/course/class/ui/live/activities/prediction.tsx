@@ -2,7 +2,7 @@
 
 import { isSameAction } from "#beam/world/faults/action.ts";
 import { Button } from "#dashboard/parts/widgets/button.tsx";
-import { runStore, uiStore } from "#dashboard/shell/state/hooks.ts";
+import { runStore, uiStore } from "#dashboard/state/hooks.ts";
 import type { SheetQuestion } from "../../../results/sheet.ts";
 import { HistogramBars } from "../../teach/histogram.tsx";
 import { runKey } from "../../teach/quiz-run.tsx";

@@ -3,9 +3,9 @@
 import type { ReactNode } from "react";
 import { DEFAULT_SCENARIO } from "#catalog/provided.ts";
 import { Button } from "#dashboard/parts/widgets/button.tsx";
-import { addedFeatures } from "#dashboard/shell/state/feature-choices.ts";
-import { runStore, useAssigns, useRun } from "#dashboard/shell/state/hooks.ts";
-import type { Session } from "#dashboard/shell/state/session.ts";
+import { addedFeatures } from "#dashboard/state/feature-choices.ts";
+import { runStore, useAssigns, useRun } from "#dashboard/state/hooks.ts";
+import type { Session } from "#dashboard/state/session.ts";
 import type { PlatformParameters } from "#mabeam/platform/index.ts";
 
 const FEATURE = "classroom";

@@ -18,8 +18,8 @@ import { EmptyState } from "../../../../parts/widgets/empty-state.tsx";
 import { Icon } from "../../../../parts/widgets/icon.tsx";
 import { usePush } from "../../../../parts/widgets/use-push.ts";
 import { secondsText } from "../../../../parts/widgets/words.ts";
-import { openTemplate } from "../../../../shell/menus/templates.ts";
-import { useRun, useUi } from "../../../../shell/state/hooks.ts";
+import { useRun, useUi } from "../../../../state/hooks.ts";
+import { openTemplate } from "../../../../tools/opening/templates.ts";
 import { FaultButtons } from "../../../shared/ui/fault-buttons.tsx";
 import {
   type FieldLine,

@@ -4,6 +4,7 @@ import { createPortal } from "react-dom";
 import type { StageAssigns, StageNode } from "#worker/assigns/views.ts";
 import type { Action } from "#worker/protocol.ts";
 import type { PageProps } from "../../../../page.ts";
+import { lazyComponent } from "../../../../parts/loading/lazy-component.tsx";
 import { actionOf, crossedBy } from "../../../../parts/picture/cluster/cuts.ts";
 import { Ring } from "../../../../parts/picture/gauges.tsx";
 import { type Point, translate } from "../../../../parts/picture/geometry.ts";
@@ -12,7 +13,6 @@ import { type LegendEntry, Picture } from "../../../../parts/picture/picture.tsx
 import type { Segment } from "../../../../parts/picture/segments.ts";
 import { Badge, Box, type Fill, Label } from "../../../../parts/picture/shapes.tsx";
 import type { Tone } from "../../../../parts/picture/tone.ts";
-import { lazyComponent } from "../../../../shell/loading/lazy-component.tsx";
 import { actionsFor, findProcess, nodeOf } from "./actions.ts";
 import { type EntityState, entityProps } from "./entity.ts";
 import { type Layout, layoutNodes, linkPath, type Size } from "./layout.ts";

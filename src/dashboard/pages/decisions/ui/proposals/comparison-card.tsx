@@ -6,7 +6,7 @@ import { Card } from "../../../../parts/page.tsx";
 import { type Column, Table } from "../../../../parts/table.tsx";
 import { Button } from "../../../../parts/widgets/button.tsx";
 import { formatDuration } from "../../../../parts/widgets/format.ts";
-import { useRun, useRunState } from "../../../../shell/state/hooks.ts";
+import { useRun, useRunState } from "../../../../state/hooks.ts";
 import type { CoordinationData } from "../../view/proposals/assigns.ts";
 import { batch, compareProtocols, subjectStore } from "./comparison-store.ts";
 import { setupKey } from "./current-run.ts";

@@ -7,8 +7,8 @@ import {
   type ComparisonRow,
 } from "#analysis/variants/protocol-comparison.ts";
 import { pluralize } from "#beam/base/index.ts";
-import { runStore } from "../../../../shell/state/hooks.ts";
-import { createJobBatch } from "../../../../shell/state/job-batch.ts";
+import { runStore } from "../../../../state/hooks.ts";
+import { createJobBatch } from "../../../../state/job-batch.ts";
 import type { CoordinationData } from "../../view/proposals/assigns.ts";
 import { orderWith, setupKey } from "./current-run.ts";
 

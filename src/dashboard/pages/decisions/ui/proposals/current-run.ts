@@ -5,11 +5,11 @@ import { overridesIn } from "#beam/world/parameter-defaults.ts";
 import { markPress } from "#beam/world/press.ts";
 import type { Parameters } from "#beam/world/scenario.ts";
 import type { RunAssigns } from "#worker/assigns/views.ts";
-import { bindToRun } from "../../../../shell/state/bound-session.ts";
-import { runStore } from "../../../../shell/state/hooks.ts";
-import type { RunState } from "../../../../shell/state/run-store.ts";
-import { exactNowUs } from "../../../../shell/state/scrubbing.ts";
-import type { Session } from "../../../../shell/state/session.ts";
+import { bindToRun } from "../../../../state/bound-session.ts";
+import { runStore } from "../../../../state/hooks.ts";
+import type { RunState } from "../../../../state/run-store.ts";
+import { exactNowUs } from "../../../../state/scrubbing.ts";
+import type { Session } from "../../../../state/session.ts";
 import type { CoordinationData } from "../../view/proposals/assigns.ts";
 import { type Experiment, mustWait, schedule } from "./experiments.ts";
 

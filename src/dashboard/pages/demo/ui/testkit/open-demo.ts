@@ -2,7 +2,7 @@
 
 import { onTestFinished, vi } from "vitest";
 import { openLivePage } from "#testing/testkit/live-page.tsx";
-import { runStore, uiStore } from "../../../../shell/state/hooks.ts";
+import { runStore, uiStore } from "../../../../state/hooks.ts";
 import { type Bookmark, createDirector } from "../director.ts";
 import { factsOf } from "../facts.ts";
 import { SCENES } from "../scenes.ts";

@@ -2,12 +2,12 @@
 // @vitest-environment happy-dom
 
 import { expect, test } from "vitest";
+import { readResource } from "#api/node/resources.ts";
 import { readClients } from "#scenarios/serving/read-clients.ts";
 import { openLivePage } from "#testing/testkit/live-page.tsx";
 import { CompareHost } from "#worker/compare-host.ts";
-import { readResource } from "#worker/node/resources.ts";
-import { runStore } from "../../../../shell/state/hooks.ts";
-import { specOfHash } from "../../../../shell/state/run-spec.ts";
+import { runStore } from "../../../../state/hooks.ts";
+import { specOfHash } from "../../../../state/run-spec.ts";
 import { moveTo, ROUND } from "../../view/challenge/rules.ts";
 import { rivalsOf, scoreOf } from "../../view/challenge/score.ts";
 import { moveSlider, openSpecOf, restartRound } from "./commands.ts";

@@ -3,13 +3,13 @@
 import { SECOND_US } from "#beam/base/index.ts";
 import type { VariableValue } from "#mabeam/variables/index.ts";
 import type { RunSpec } from "#worker/compare-protocol.ts";
-import { markRunSaved, recall, remember } from "../../../../shell/saved/tab.ts";
-import { untilState } from "../../../../shell/state/arrival.ts";
-import { bindToRun } from "../../../../shell/state/bound-session.ts";
-import { runStore, uiStore } from "../../../../shell/state/hooks.ts";
-import type { Session } from "../../../../shell/state/session.ts";
-import { addNotice, dismissNotice, isLocked } from "../../../../shell/state/ui-store.ts";
-import { type Address, writeAddress } from "../../../../shell/state/url-state.ts";
+import { untilState } from "../../../../state/arrival.ts";
+import { bindToRun } from "../../../../state/bound-session.ts";
+import { runStore, uiStore } from "../../../../state/hooks.ts";
+import { markRunSaved, recall, remember } from "../../../../state/saved/tab.ts";
+import type { Session } from "../../../../state/session.ts";
+import { addNotice, dismissNotice, isLocked } from "../../../../state/ui-store.ts";
+import { type Address, writeAddress } from "../../../../state/url-state.ts";
 import { hasInput, moveTo, ROUND, type Rules } from "../../view/challenge/rules.ts";
 import { rivalsOf } from "../../view/challenge/score.ts";
 

@@ -2,12 +2,12 @@
 
 import { type ReactNode, useEffect, useEffectEvent } from "react";
 import { tryLoadCode } from "#worker/load-code.ts";
+import { lazyComponent } from "../../../../parts/loading/lazy-component.tsx";
 import { Button } from "../../../../parts/widgets/button.tsx";
-import { lazyComponent } from "../../../../shell/loading/lazy-component.tsx";
-import { noticeLoadFailure } from "../../../../shell/loading/retry.ts";
-import { useSession } from "../../../../shell/session-context.tsx";
-import { bindToRun } from "../../../../shell/state/bound-session.ts";
-import { uiStore } from "../../../../shell/state/hooks.ts";
+import { bindToRun } from "../../../../state/bound-session.ts";
+import { uiStore } from "../../../../state/hooks.ts";
+import { noticeLoadFailure } from "../../../../state/retry.ts";
+import { useSession } from "../../../../state/session-context.tsx";
 import type { Rules } from "../../view/challenge/rules.ts";
 
 export const RoundScreen = lazyComponent(async () => (await import("./round-screen.tsx")).RoundScreen, {

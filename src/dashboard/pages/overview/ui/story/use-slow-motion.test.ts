@@ -4,7 +4,7 @@ import { runFixture } from "#testing/testkit/assigns/run.ts";
 import { recordingSession } from "#testing/testkit/session-fixture.ts";
 import type { RunAssigns, TimelineAssigns } from "#worker/assigns/views.ts";
 import type { Action, InputRecord } from "#worker/protocol.ts";
-import { createRunStore } from "../../../../shell/state/run-store.ts";
+import { createRunStore } from "../../../../state/run-store.ts";
 import { createSlowMotion } from "./use-slow-motion.ts";
 
 const CRASH: Action = { kind: "crash_node", target: "n2" };

@@ -4,12 +4,12 @@ import { useCallback, useEffect, useRef, useState } from "react";
 import { findNewestUs, findResponse, type Incident, type Phase } from "#analysis/incident/incident.ts";
 import type { EventPattern } from "#beam/world/domain-log.ts";
 import type { InputRecord } from "#worker/protocol.ts";
-import { useSession } from "../../../../shell/session-context.tsx";
-import { runStore, uiStore } from "../../../../shell/state/hooks.ts";
-import type { RunState, RunStore } from "../../../../shell/state/run-store.ts";
-import { watchRun } from "../../../../shell/state/run-store.ts";
-import type { Session } from "../../../../shell/state/session.ts";
-import { readText, writeText } from "../../../../shell/storage/stored-text.ts";
+import { runStore, uiStore } from "../../../../state/hooks.ts";
+import type { RunState, RunStore } from "../../../../state/run-store.ts";
+import { watchRun } from "../../../../state/run-store.ts";
+import type { Session } from "../../../../state/session.ts";
+import { useSession } from "../../../../state/session-context.tsx";
+import { readText, writeText } from "../../../../state/storage/stored-text.ts";
 
 export interface SlowMotionControls {
   readonly isWanted: boolean;

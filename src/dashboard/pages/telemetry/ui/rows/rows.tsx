@@ -4,7 +4,7 @@ import { type ReactNode, useState } from "react";
 import { FIGURES } from "#analysis/figures/named-figures.ts";
 import { sumBy } from "#beam/numeric/index.ts";
 import type { Board, Row } from "#worker/assigns/board.ts";
-import { saveFile } from "../../../../shell/save-file.ts";
+import { saveFile } from "../../../../parts/save-file.ts";
 import { AlertsPlot, HeatPlot, LinePlot, lineStyle, NodesPlot } from "../../../shared/ui/rows/plots.tsx";
 import {
   covers,

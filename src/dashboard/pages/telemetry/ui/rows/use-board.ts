@@ -6,7 +6,7 @@ import type { Board } from "#worker/assigns/board.ts";
 import { spanOf } from "#worker/board/params.ts";
 import type { ViewParams } from "#worker/live-view.ts";
 import { useThrottled } from "../../../../parts/charts/use-throttled.ts";
-import { useRun, useRunState } from "../../../../shell/state/hooks.ts";
+import { useRun, useRunState } from "../../../../state/hooks.ts";
 
 const REDRAW_MS = 500;
 

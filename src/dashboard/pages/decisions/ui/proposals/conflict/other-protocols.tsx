@@ -5,7 +5,7 @@ import { figureText } from "#analysis/trials/wording.ts";
 import type { ComparisonRow } from "#analysis/variants/protocol-comparison.ts";
 import { Card } from "../../../../../parts/page.tsx";
 import { valueText } from "../../../../../parts/variables/variable-values.ts";
-import { useRunState } from "../../../../../shell/state/hooks.ts";
+import { useRunState } from "../../../../../state/hooks.ts";
 import type { Conflict, CoordinationData } from "../../../view/proposals/assigns.ts";
 import { CompareButton, useIsMeasured } from "../comparison-card.tsx";
 import { batch, subjectStore } from "../comparison-store.ts";

@@ -2,7 +2,7 @@
 import type { ReactNode } from "react";
 import { pluralize } from "#beam/base/index.ts";
 import { Button } from "../../../../../parts/widgets/button.tsx";
-import { useSession } from "../../../../../shell/session-context.tsx";
+import { useSession } from "../../../../../state/session-context.tsx";
 import type { CoordinationData, Recount } from "../../../view/proposals/assigns.ts";
 import { replayWith } from "../current-run.ts";
 import { PROTOCOL_TEXT } from "../protocol-text.ts";

@@ -1,6 +1,0 @@
-/** Opens the list of saved work. */
-import { uiStore } from "../state/hooks.ts";
-
-export function openSavedWork(): void {
-  uiStore.setState({ savedWorkOpen: true });
-}
