@@ -86,6 +86,7 @@ const architecture: Architecture = {
     ...["beam", "ml", "foundation", "mabeam", "analysis", "elixir", "worker", "api"],
     ...["dashboard", "course", "scenarios", "cli", "catalog", "testing"],
   ],
+  dashboardFolders: ["state", "parts", "tools", "pages", "shell"],
   layers: {
     base: layer("beam/base/", []),
     numeric: layer("beam/numeric/", ["base"]),
@@ -375,6 +376,13 @@ describe("the codebase", () => {
     );
   });
 
+  it("has a place in the order for each subfolder of the dashboard", () => {
+    const folders = readdirSync("src/dashboard", { withFileTypes: true }).filter((entry) =>
+      entry.isDirectory(),
+    );
+    expect(folders.map(({ name }) => name).sort()).toEqual(architecture.dashboardFolders.toSorted());
+  });
+
   it("has a README in each top-level folder, to which the architecture page links", () => {
     const folders = readdirSync("src", { withFileTypes: true }).filter((entry) => entry.isDirectory());
     const readmes = folders.map(({ name }) => `src/${name}/README.md`);
@@ -461,6 +469,12 @@ describe("the checker", () => {
     ["folders", "src/dashboard/pages/agents/view/more.ts", `import "#scenarios/market/index.ts";`],
     ["folders", "src/dashboard/more.ts", `loadCode(() => import("#course/labs/ui/labs-screen.tsx"));`],
     ["folders", "src/dashboard/more.ts", `loadCode(() => import("#testing/commands/raft.ts"));`],
+    ["folders", "src/dashboard/state/more.ts", `import type { A } from "../parts/form.tsx";`],
+    ["folders", "src/dashboard/state/more.ts", `import type { A } from "../page.ts";`],
+    ["folders", "src/dashboard/parts/more.ts", `loadCode(() => import("../tools/print/summary.tsx"));`],
+    ["folders", "src/dashboard/page.ts", `import "./tools/print/summary.tsx";`],
+    ["folders", "src/dashboard/tools/more.ts", `import "../pages/shared/ui/digit.tsx";`],
+    ["folders", "src/dashboard/pages/demo/ui/more.ts", `import "../../../shell/shell.tsx";`],
     ["folders", "src/course/labs/ui/more.ts", `import "#scenarios/market/index.ts";`],
     ["folders", "src/scenarios/market/commands/index.ts", `import "#cli/main.ts";`],
     ["folders", "src/cli/more.ts", `import("#testing/commands/raft.ts");`],
@@ -486,7 +500,7 @@ describe("the checker", () => {
     ["entry-points", "src/scenarios/studies/more.ts", `import "../learning/manifest.ts";`],
     ["entry-points", "src/analysis/campaign.ts", `import "#mabeam/agents/agent.ts";`],
     ["layers", "src/analysis/campaign.ts", `import "#catalog/all.ts";`],
-    ["layers", "src/dashboard/more.ts", `import "./pages/overview/ui/index.ts";`],
+    ["layers", "src/dashboard/shell/more.ts", `import "../pages/overview/ui/index.ts";`],
     ["layers", "src/scenarios/market/ui/more.ts", `import "#dashboard/pages/overview/ui/card.tsx";`],
     ["layers", "src/dashboard/pages/shared/ui/more.ts", `import "../../overview/ui/card.tsx";`],
     ["layers", "src/dashboard/pages/overview/view/more.ts", `import "../ui/card.tsx";`],

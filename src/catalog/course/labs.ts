@@ -1,4 +1,3 @@
 /** What a link to a lab's run needs. This file is in the first download, so it lists nothing else. */
 
 export const loadKnownLabs = () => import("#course/labs/ui/known-labs.ts");
-export const loadLabHistory = () => import("#course/labs/ui/history/lab-page.tsx");

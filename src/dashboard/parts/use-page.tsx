@@ -1,9 +1,9 @@
 /** The code of a page, fetched when it is first wanted, with what the open run's features add to it. */
 
 import type { ComponentType } from "react";
-import { loadLabHistory } from "#catalog/course/labs.ts";
 import { listExtenders, type RunOutline } from "#catalog/folders.ts";
 import { FEATURE_PAGES } from "#catalog/generated/pages.ts";
+import { TOOL_PAGES } from "#catalog/tool-pages.ts";
 import type { ExtensionProps, PageLoaders, PageProps, TopicRun } from "../page.ts";
 import { useRun } from "../state/hooks.ts";
 import type { PageId } from "../state/navigation/index.ts";
@@ -11,12 +11,6 @@ import { type Code, type Loader, preload, useCode } from "./loading/use-code.ts"
 import type { TopicOf } from "./picture/contract.ts";
 
 export type AnyPage = ComponentType<PageProps<PageId>>;
-
-const TOOL_PAGES: PageLoaders = {
-  sweep: () => import("../tools/measure/sweep/sweep-page.tsx"),
-  advice: () => import("../tools/measure/advice/advice-page.tsx"),
-  lab: loadLabHistory,
-};
 
 const LOADERS: PageLoaders = Object.assign(
   {},

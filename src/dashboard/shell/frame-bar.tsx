@@ -1,13 +1,13 @@
 /** The presentation frame: a highlight ring around the pointer, and the keys of a presenter's remote. */
 
 import { useEffect, useRef } from "react";
+import { TYPING } from "../parts/typing.ts";
 import { IconButton } from "../parts/widgets/button.tsx";
 import { Icon } from "../parts/widgets/icon.tsx";
 import { NOTHING_CARRIED } from "../state/carried.ts";
 import { WHOLE_PAGE } from "../state/display.ts";
 import { uiStore, useRun } from "../state/hooks.ts";
 import { useSession } from "../state/session-context.tsx";
-import { TYPING } from "./use-shortcuts.ts";
 import "./frame-bar.css";
 
 function leave(): void {

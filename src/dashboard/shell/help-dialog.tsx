@@ -10,8 +10,8 @@ import { useCloseOnBack } from "../parts/widgets/use-close-on-back.ts";
 import { runStore, uiStore, useUi } from "../state/hooks.ts";
 import { PAGE_ENTRIES, PAGE_IDS, type PageId, pagesOf, pathOf } from "../state/navigation/index.ts";
 import type { ThemeChoice } from "../state/ui-store.ts";
+import { SHORTCUTS, type Shortcut } from "../tools/shortcuts/shortcuts.ts";
 import { LICENCES } from "./licences.ts";
-import { SHORTCUTS, type Shortcut } from "./shortcuts.ts";
 import "./help-sheet.css";
 
 const close = () => uiStore.setState({ helpOpen: false });

@@ -13,11 +13,11 @@ import { EMPTY_RUN } from "../state/run-store.ts";
 import type { Session } from "../state/session.ts";
 import { SessionProvider } from "../state/session-context.tsx";
 import { INITIAL_UI } from "../state/ui-store.ts";
+import { useShortcuts } from "../tools/shortcuts/use-shortcuts.ts";
 import { NarrationLine } from "./narration-line.tsx";
 import { REST_MS } from "./scrubber.ts";
 import { keyTargetUs } from "./strip-slider.tsx";
 import { TransportBar } from "./transport-bar.tsx";
-import { useShortcuts } from "./use-shortcuts.ts";
 
 // The app loads these lazily; the tests preload them.
 await import("./menus/index.tsx");

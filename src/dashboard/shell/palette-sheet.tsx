@@ -3,7 +3,7 @@
 import { lazyComponent } from "../parts/loading/lazy-component.tsx";
 import { useCloseOnBack } from "../parts/widgets/use-close-on-back.ts";
 import { useUi } from "../state/hooks.ts";
-import { closePalette, firstText } from "./palette/open-palette.ts";
+import { closePalette, firstText } from "../state/open-palette.ts";
 import { usePaletteFrame } from "./palette/palette-frame.ts";
 
 const Palette = lazyComponent(async () => (await import("./palette/palette-dialog.tsx")).PaletteDialog, {

@@ -6,7 +6,7 @@
 import { type KeyboardEvent, type ReactNode, useRef, useState } from "react";
 import { lazyComponent } from "../parts/loading/lazy-component.tsx";
 import { uiStore, useRunState, useUi } from "../state/hooks.ts";
-import type { OverlayName } from "./menus/index.tsx";
+import type { OverlayName } from "../state/ui-store.ts";
 
 const Overlay = lazyComponent(async () => (await import("./menus/index.tsx")).Overlay, {
   subject: "The menu",

@@ -9,7 +9,7 @@ import { axisEndUs } from "../parts/strip/strip-axis.ts";
 import { runStore, uiStore } from "../state/hooks.ts";
 import { SessionProvider } from "../state/session-context.tsx";
 import { select, setPage } from "../state/ui-store.ts";
-import { pressInspectorAction } from "./inspector-action.ts";
+import { pressInspectorAction } from "../tools/shortcuts/inspector-action.ts";
 import { REST_MS } from "./scrubber.ts";
 import { StripSlider } from "./strip-slider.tsx";
 

@@ -25,6 +25,7 @@ import { toggleConsole, type UiState } from "../state/ui-store.ts";
 import { CompareSlot } from "../tools/compare/compare-slot.tsx";
 import { MeasureSlot } from "../tools/measure/measure-slot.tsx";
 import { useIsPlayground } from "../tools/opening/open-playground.ts";
+import { useShortcuts } from "../tools/shortcuts/use-shortcuts.ts";
 import { Headline } from "./headline.tsx";
 import { Inspector } from "./inspector.tsx";
 import { NarrationLine } from "./narration-line.tsx";
@@ -35,7 +36,6 @@ import { PaletteSheet } from "./palette-sheet.tsx";
 import { SavedSlot } from "./saved/saved-slot.tsx";
 import { TopBar } from "./top-bar.tsx";
 import { TransportBar } from "./transport-bar.tsx";
-import { useShortcuts } from "./use-shortcuts.ts";
 import "./shell.css";
 import "./frame.css";
 

@@ -9,12 +9,12 @@ import { partsOff } from "../state/display.ts";
 import { runStore, useAssigns, useRun, useRunState, useUi } from "../state/hooks.ts";
 import { useSession } from "../state/session-context.tsx";
 import { SPEEDS } from "../state/url-state.ts";
+import { STEP_US, togglePlay } from "../tools/shortcuts/shortcuts.ts";
 import { useHasNavigation } from "./events-button.tsx";
 import { InvariantLights } from "./invariant-lights.tsx";
 import { Moments, OverviewStrip } from "./overview-strip.tsx";
 import { PastNote } from "./past-note.tsx";
 import { PopoverButton } from "./popover-button.tsx";
-import { STEP_US, togglePlay } from "./shortcuts.ts";
 import "./transport-bar.css";
 
 /** A frame further from the target than this is no preview of it. */

@@ -13,11 +13,25 @@ import { type Carried, NOTHING_CARRIED } from "./carried.ts";
 import type { CoursePlace } from "./course-place.ts";
 import { type Display, type Lock, lockSentence, WHOLE_PAGE } from "./display.ts";
 import type { LabPlace } from "./lab-place.ts";
+import type { PageId } from "./navigation/index.ts";
 
 export type ThemeChoice = "light" | "dark" | "system";
 
-import type { OverlayName } from "../shell/menus/index.tsx";
-import type { PageId } from "./navigation/index.ts";
+/** The popovers and menus of the shell. */
+export type OverlayName =
+  | "scenarios"
+  | "pages"
+  | "variants"
+  | "features"
+  | "parameters"
+  | "tools"
+  | "share"
+  | "allTools"
+  | "narration"
+  | "keyEvents"
+  | "branches"
+  | "invariants"
+  | "details";
 
 export type Params = Readonly<Record<string, unknown>>;
 

@@ -6,7 +6,7 @@ import { addToMyChapter } from "./my-chapter.ts";
 
 vi.mock("./my-chapter.ts", () => ({ addToMyChapter: vi.fn() }));
 vi.mock("./migrate-talks.ts", () => ({ migrateStoredTalk: vi.fn() }));
-vi.mock("#dashboard/shell/menus/copy-link.ts", () => ({ linkWithFiles: async (_, hash) => ({ hash }) }));
+vi.mock("#dashboard/tools/share/copy-link.ts", () => ({ linkWithFiles: async (_, hash) => ({ hash }) }));
 
 test.each([
   ["The platform", "The platform: Telemetry"],

@@ -1,7 +1,6 @@
 /** "Add to my chapter" for the dashboard's open run. */
 
 import { listSettings } from "#dashboard/parts/figures/links.ts";
-import { linkWithFiles } from "#dashboard/shell/menus/copy-link.ts";
 import { NOTHING_CARRIED } from "#dashboard/state/carried.ts";
 import { WHOLE_PAGE } from "#dashboard/state/display.ts";
 import { runStore, uiStore } from "#dashboard/state/hooks.ts";
@@ -10,6 +9,7 @@ import type { Session } from "#dashboard/state/session.ts";
 import { CATALOG_IDS, resolveLink } from "#dashboard/state/session-address.ts";
 import { addNotice } from "#dashboard/state/ui-store.ts";
 import { writeAddress } from "#dashboard/state/url-state.ts";
+import { linkWithFiles } from "#dashboard/tools/share/copy-link.ts";
 import { migrateStoredTalk } from "./migrate-talks.ts";
 import { addToMyChapter } from "./my-chapter.ts";
 

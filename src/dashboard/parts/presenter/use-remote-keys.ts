@@ -1,7 +1,7 @@
 /** The keys of a presenter's remote, for the demo and for a chapter's slides. Page Down and Page Up work wherever the focus is. */
 
 import { useEffect, useEffectEvent } from "react";
-import { TYPING } from "../../shell/use-shortcuts.ts";
+import { TYPING } from "../typing.ts";
 import "./blank-screen.css";
 
 const TURNS: Readonly<Record<string, 1 | -1>> = {

@@ -5,8 +5,8 @@
 
 import { afterPaint } from "../../state/after-paint.ts";
 import { whenDrawn } from "../../state/drawing.ts";
+import { firstText } from "../../state/open-palette.ts";
 import type { RunStore } from "../../state/run-store.ts";
-import { firstText } from "../palette/open-palette.ts";
 
 /** What tools/first-screen/show.js has recorded. */
 interface FirstScreen {

@@ -2,6 +2,7 @@
 import type { ReactNode } from "react";
 import { type OverlayProps, Popover } from "../../parts/aria/popover.tsx";
 import { KeyEventList, NarrationList } from "../../parts/event-lists.tsx";
+import type { OverlayName } from "../../state/ui-store.ts";
 import { BranchPanel } from "./branch-panel.tsx";
 import { DetailsPopover } from "./details-popover.tsx";
 import { InvariantList } from "./invariant-list.tsx";
@@ -45,9 +46,7 @@ const OVERLAYS = {
     </Popover>
   ),
   details: DetailsPopover,
-} satisfies Record<string, (overlay: OverlayProps) => ReactNode>;
-
-export type OverlayName = keyof typeof OVERLAYS;
+} satisfies Record<OverlayName, (overlay: OverlayProps) => ReactNode>;
 
 export function Overlay({ name, ...overlay }: OverlayProps & { readonly name: OverlayName }): ReactNode {
   const Named = OVERLAYS[name];

@@ -14,11 +14,11 @@ import { counted } from "../../parts/widgets/words.ts";
 import { openRunOnPage } from "../../state/bound-session.ts";
 import { writeCoursePlace } from "../../state/course-place.ts";
 import { useRun } from "../../state/hooks.ts";
+import { openPalette } from "../../state/open-palette.ts";
 import type { Session } from "../../state/session.ts";
 import { useSession } from "../../state/session-context.tsx";
 import { openPlayground } from "../../tools/opening/open-playground.ts";
 import { isTemplate, openTemplate, TEMPLATES } from "../../tools/opening/templates.ts";
-import { openPalette } from "../palette/open-palette.ts";
 import { SEARCHABLE_EXAMPLES } from "./example-projects.ts";
 import "./scenario-gallery.css";
 

@@ -18,7 +18,7 @@ import { openSavedWork } from "../../state/saved/open-list.ts";
 import { setAtRisk } from "../../state/saved/tab.ts";
 import type { Session } from "../../state/session.ts";
 import { addNotice } from "../../state/ui-store.ts";
-import { copyCourseLink, copyLink, type DeliverLink } from "./copy-link.ts";
+import { copyCourseLink, copyLink, type DeliverLink } from "../../tools/share/copy-link.ts";
 
 /** Resolves to the name of the saved file, or to null when there is none to report. */
 type Save = () => Promise<string | null>;

@@ -12,10 +12,9 @@ import { openCourse } from "../../state/open-course.ts";
 import { openDataDialog } from "../../state/open-data-dialog.ts";
 import { openLabs } from "../../state/open-labs.ts";
 import type { Session } from "../../state/session.ts";
-import { toggleBreak, toggleConsole, toggleTeach } from "../../state/ui-store.ts";
+import { type OverlayName, toggleBreak, toggleConsole, toggleTeach } from "../../state/ui-store.ts";
 import { toggleMeasure } from "../../tools/measure/measure-slot.tsx";
 import { openPlayground } from "../../tools/opening/open-playground.ts";
-import type { OverlayName } from "./index.tsx";
 
 function popover(name: OverlayName, title: string, description: string): MenuEntry {
   return {

@@ -17,6 +17,7 @@ import { incidentHash } from "../../state/incident-place.ts";
 import { PAGE_ENTRIES, PAGE_IDS, pagesOf } from "../../state/navigation/index.ts";
 import { navigationOf } from "../../state/navigation/navigation-pages.ts";
 import { openCourse } from "../../state/open-course.ts";
+import { ABOUT_THIS_RUN } from "../../state/open-palette.ts";
 import type { RunStore } from "../../state/run-store.ts";
 import type { Session } from "../../state/session.ts";
 import { startDemo } from "../../state/start-demo.ts";
@@ -24,13 +25,12 @@ import { startPresenting } from "../../state/start-presenting.ts";
 import { select, setPage, type UiStore } from "../../state/ui-store.ts";
 import { parseSeed, parseTime, SPEEDS } from "../../state/url-state.ts";
 import { openTemplate, TEMPLATES } from "../../tools/opening/templates.ts";
+import { SHORTCUTS, type Shortcut } from "../../tools/shortcuts/shortcuts.ts";
 import { LICENCES } from "../licences.ts";
 import { SEARCHABLE_EXAMPLES } from "../menus/example-projects.ts";
 import { shareGroups } from "../menus/share-entries.ts";
 import { COURSE, galleryEntries, searchOnlyEntries, toolGroups } from "../menus/tool-entries.ts";
 import type { ExcerptPart } from "../search/text-index.ts";
-import { SHORTCUTS, type Shortcut } from "../shortcuts.ts";
-import { ABOUT_THIS_RUN } from "./open-palette.ts";
 
 export interface CommandContext {
   readonly session: Session;

@@ -22,6 +22,7 @@ import { runStore, uiStore, useRun, useRunState } from "../../state/hooks.ts";
 import { pagesOf } from "../../state/navigation/index.ts";
 import { openCourse } from "../../state/open-course.ts";
 import { openLabs } from "../../state/open-labs.ts";
+import { ABOUT_THIS_RUN, closePalette, firstText } from "../../state/open-palette.ts";
 import { playIfPaused } from "../../state/play-if-paused.ts";
 import { dropView, type RunState } from "../../state/run-store.ts";
 import { useSession } from "../../state/session-context.tsx";
@@ -36,7 +37,6 @@ import {
   typedCommands,
   wordCommands,
 } from "./command.ts";
-import { ABOUT_THIS_RUN, closePalette, firstText } from "./open-palette.ts";
 import { usePaletteFrame } from "./palette-frame.ts";
 import "./palette.css";
 

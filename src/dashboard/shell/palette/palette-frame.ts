@@ -1,7 +1,7 @@
 /** The modal dialog of the palette, and of the field that takes the keys while the palette's code is fetched. */
 
 import { useLayoutEffect, useRef } from "react";
-import { closePalette } from "./open-palette.ts";
+import { closePalette } from "../../state/open-palette.ts";
 import "./palette-frame.css";
 
 /** Returns the props of a dialog that is open while mounted, and restores the focus afterwards. A click on the backdrop closes it. */

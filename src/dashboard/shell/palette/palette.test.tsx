@@ -10,8 +10,8 @@ import { runStore, uiStore } from "../../state/hooks.ts";
 import { EMPTY_RUN } from "../../state/run-store.ts";
 import { SessionProvider } from "../../state/session-context.tsx";
 import { INITIAL_UI } from "../../state/ui-store.ts";
+import { SHORTCUTS } from "../../tools/shortcuts/shortcuts.ts";
 import { writeIndex } from "../search/text-index.ts";
-import { SHORTCUTS } from "../shortcuts.ts";
 import { commandsOf, typedCommands } from "./command.ts";
 import { PaletteDialog } from "./palette-dialog.tsx";
 

@@ -71,11 +71,24 @@ function checkPath(
   return ["entry-points", `import from ${module}index.ts instead of ${target}`];
 }
 
-function pointsUpwards({ folders, catalog }: Architecture, path: string, target: string): boolean {
+function pointsUpwards(
+  { folders, dashboardFolders, catalog }: Architecture,
+  path: string,
+  target: string,
+): boolean {
   if (catalog.test(path) || catalog.test(target)) return false;
+  if (topFolderOf(path) === "dashboard" && topFolderOf(target) === "dashboard")
+    return (
+      dashboardFolders.indexOf(dashboardFolderOf(path)) < dashboardFolders.indexOf(dashboardFolderOf(target))
+    );
   // The public API's entry point is the one source file outside a folder.
   const rankOf = (file: string): number => folders.indexOf(topFolderOf(file) ?? "api");
   return rankOf(path) < rankOf(target);
+}
+
+/** The contract of a page lies outside the subfolders, and counts as a part. */
+function dashboardFolderOf(path: string): string {
+  return /^src\/dashboard\/([^/]+)\//.exec(path)?.[1] ?? "parts";
 }
 
 /** An import names the top-level folder that it enters, and is relative within its own. */

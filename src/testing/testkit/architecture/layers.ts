@@ -20,6 +20,8 @@ export interface Layer {
 export interface Architecture {
   /** The top-level folders of `src/`. Each may import only those before it, and the catalog. */
   readonly folders: readonly string[];
+  /** The subfolders of `src/dashboard/`. Each may import only those before it. */
+  readonly dashboardFolders: readonly string[];
   readonly layers: Readonly<Record<string, Layer>>;
   /** Matches the folder of a module: from outside, only its `index.ts` may be imported. */
   readonly modules: RegExp;

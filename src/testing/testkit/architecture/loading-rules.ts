@@ -2,10 +2,10 @@
 import { isTest, isTestkit, type Violation } from "./layers.ts";
 import { isNode, nameOf, type SourceFile, type SyntaxNode, walk } from "./syntax.ts";
 
-const IN_BROWSER = /^src\/(dashboard|worker(?!\/node\/)|course\/[^/]+\/(host|results)|.+\/(ui|view))\//;
+const IN_BROWSER = /^src\/(dashboard|worker|course\/[^/]+\/(host|results)|.+\/(ui|view))\//;
 
 /** Tables of loaders, whose readers go through the loader. */
-const TABLE = /\/(ui|views?)\/index\.ts$|\/(use-page\.tsx|extra-scripts\.ts)$/;
+const TABLE = /\/(ui|views?)\/index\.ts$|\/extra-scripts\.ts$/;
 
 const LOADERS = ["loadCode", "tryLoadCode", "prefetchCode", "withCode", "lazyComponent", "useCode"];
 

@@ -1,11 +1,11 @@
 /** Turns the page's steps, which are a parameter of its view: by keys, and for links that name a slide. */
 
 import { useEffect, useLayoutEffect } from "react";
-import { shortcutFor } from "#dashboard/shell/shortcuts.ts";
-import { mayRun } from "#dashboard/shell/use-shortcuts.ts";
 import { NOTHING_CARRIED, namesTourSlide } from "#dashboard/state/carried.ts";
 import { uiStore, useUi } from "#dashboard/state/hooks.ts";
 import { type Params, setParams } from "#dashboard/state/ui-store.ts";
+import { shortcutFor } from "#dashboard/tools/shortcuts/shortcuts.ts";
+import { mayRun } from "#dashboard/tools/shortcuts/use-shortcuts.ts";
 import { findStepOfSlide, STEP_IDS, type StepId } from "../view/steps.ts";
 
 const TURNS: Readonly<Record<string, number>> = { ArrowRight: 1, PageDown: 1, ArrowLeft: -1, PageUp: -1 };

@@ -16,10 +16,10 @@ import { PageIntro, type StoryCard, StoryCards } from "../../../../parts/story-c
 import { TradeOffSlider } from "../../../../parts/trade-off-slider.tsx";
 import { Button } from "../../../../parts/widgets/button.tsx";
 import { usePush } from "../../../../parts/widgets/use-push.ts";
-import { copyResultLink } from "../../../../shell/menus/copy-link.ts";
 import { uiStore, useAssigns, useRun } from "../../../../state/hooks.ts";
 import { useSession } from "../../../../state/session-context.tsx";
 import { startSweepOf } from "../../../../tools/measure/open-sweep.ts";
+import { copyResultLink } from "../../../../tools/share/copy-link.ts";
 import { capitalised, capitalisedName } from "../../../shared/view/messages.ts";
 import type { OverviewData } from "../../view/assigns.ts";
 import { ROUND, type Round, type Rules } from "../../view/challenge/rules.ts";

@@ -6,10 +6,10 @@ import { afterEach, describe, expect, test, vi } from "vitest";
 import { inspectorFixture } from "#testing/testkit/assigns/inspector.ts";
 import { runFixture } from "#testing/testkit/assigns/run.ts";
 import { recordingSession } from "#testing/testkit/session-fixture.ts";
-import { runStore, uiStore } from "../state/hooks.ts";
-import { EMPTY_RUN } from "../state/run-store.ts";
-import { SessionProvider } from "../state/session-context.tsx";
-import { INITIAL_UI } from "../state/ui-store.ts";
+import { runStore, uiStore } from "../../state/hooks.ts";
+import { EMPTY_RUN } from "../../state/run-store.ts";
+import { SessionProvider } from "../../state/session-context.tsx";
+import { INITIAL_UI } from "../../state/ui-store.ts";
 import { SHORTCUTS, shortcutFor } from "./shortcuts.ts";
 import { mayRun, useShortcuts } from "./use-shortcuts.ts";
 

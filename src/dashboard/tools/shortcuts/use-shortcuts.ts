@@ -9,9 +9,10 @@
  * - A held key waits for the answer to its last press: letting go of it stops the run at once.
  */
 import { useLayoutEffect } from "react";
-import { runStore, uiStore } from "../state/hooks.ts";
-import { useSession } from "../state/session-context.tsx";
-import { isLocked } from "../state/ui-store.ts";
+import { TYPING } from "../../parts/typing.ts";
+import { runStore, uiStore } from "../../state/hooks.ts";
+import { useSession } from "../../state/session-context.tsx";
+import { isLocked } from "../../state/ui-store.ts";
 import { type Shortcut, shortcutFor } from "./shortcuts.ts";
 
 export function useShortcuts(): void {
@@ -35,7 +36,6 @@ export function useShortcuts(): void {
   }, [session]);
 }
 
-export const TYPING = "input, textarea, select, [contenteditable=true]";
 const PRESSABLE = "button, a[href], summary, [role=button], [role=menuitem], [role=option], [role=tab]";
 const USES_ARROWS =
   "[role=slider], [role=separator], [role=tablist], [role=menu], [role=listbox], [role=radiogroup], [data-scrolls]";

@@ -5,9 +5,9 @@ import { inspectorFixture } from "#testing/testkit/assigns/inspector.ts";
 import { runFixture } from "#testing/testkit/assigns/run.ts";
 import { recordingClient, recordingSession } from "#testing/testkit/session-fixture.ts";
 import { NOT_LOADED } from "#worker/load-code.ts";
-import { countOpenRequest, createRunStore } from "../state/run-store.ts";
-import { createSession } from "../state/session.ts";
-import { createUiStore, select } from "../state/ui-store.ts";
+import { countOpenRequest, createRunStore } from "../../state/run-store.ts";
+import { createSession } from "../../state/session.ts";
+import { createUiStore, select } from "../../state/ui-store.ts";
 import { pressInspectorAction } from "./inspector-action.ts";
 import { shortcutFor } from "./shortcuts.ts";
 

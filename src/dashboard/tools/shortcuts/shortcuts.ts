@@ -10,17 +10,24 @@
 import { isEventId } from "#beam/base/index.ts";
 import type { Transport } from "#worker/protocol.ts";
 import { canRunCode } from "#worker/published.ts";
-import { compareStore, toggleCompare, toggleGhosts } from "../state/compare-store.ts";
-import { PAGE_ENTRIES, PAGE_IDS, type PageId, pathOf } from "../state/navigation/index.ts";
-import type { RunStore } from "../state/run-store.ts";
-import { whenExact } from "../state/scrubbing.ts";
-import type { Session } from "../state/session.ts";
-import { noteDeliberateSave } from "../state/storage/persistence.ts";
-import { select, setPage, toggleBreak, toggleConsole, toggleTeach, type UiStore } from "../state/ui-store.ts";
-import { SPEEDS } from "../state/url-state.ts";
-import { toggleMeasure } from "../tools/measure/measure-slot.tsx";
+import { compareStore, toggleCompare, toggleGhosts } from "../../state/compare-store.ts";
+import { PAGE_ENTRIES, PAGE_IDS, type PageId, pathOf } from "../../state/navigation/index.ts";
+import { ABOUT_THIS_RUN, openPalette } from "../../state/open-palette.ts";
+import type { RunStore } from "../../state/run-store.ts";
+import { whenExact } from "../../state/scrubbing.ts";
+import type { Session } from "../../state/session.ts";
+import { noteDeliberateSave } from "../../state/storage/persistence.ts";
+import {
+  select,
+  setPage,
+  toggleBreak,
+  toggleConsole,
+  toggleTeach,
+  type UiStore,
+} from "../../state/ui-store.ts";
+import { SPEEDS } from "../../state/url-state.ts";
+import { toggleMeasure } from "../measure/measure-slot.tsx";
 import { pressInspectorAction, withInspector } from "./inspector-action.ts";
-import { ABOUT_THIS_RUN, openPalette } from "./palette/open-palette.ts";
 
 export interface ShortcutContext {
   readonly session: Session;

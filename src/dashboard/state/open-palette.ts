@@ -1,7 +1,7 @@
 /** Opens the palette with a search that was begun elsewhere, and closes it. */
 
 import { createStore, type StoreApi } from "zustand/vanilla";
-import { uiStore } from "../../state/hooks.ts";
+import { uiStore } from "./hooks.ts";
 
 /** The palette takes the text when it opens, and empties this. */
 export const firstText: StoreApi<string> = createStore(() => "");

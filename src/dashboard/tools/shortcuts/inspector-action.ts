@@ -6,10 +6,10 @@
  */
 
 import type { InspectorAssigns } from "#worker/assigns/views.ts";
-import { isSameRunAs, type RunStore } from "../state/run-store.ts";
-import { whenExact } from "../state/scrubbing.ts";
-import type { Session } from "../state/session.ts";
-import { addNotice, type UiStore } from "../state/ui-store.ts";
+import { isSameRunAs, type RunStore } from "../../state/run-store.ts";
+import { whenExact } from "../../state/scrubbing.ts";
+import type { Session } from "../../state/session.ts";
+import { addNotice, type UiStore } from "../../state/ui-store.ts";
 
 interface Context {
   readonly session: Session;

@@ -44,7 +44,7 @@ export async function linkWithFiles(session: Session, hash: string): Promise<Pro
 async function withCellEdits(hash: string): Promise<string> {
   const { address } = parseAddress(hash, [], defaultAddress([]));
   if (!isSessionRun(address.parameters)) return hash;
-  const linker = await tryLoadCode(() => import("../../tools/notebook/notebook-link.ts"));
+  const linker = await tryLoadCode(() => import("../notebook/notebook-link.ts"));
   return linker.ok ? linker.value.withUnrunEdits(hash, codeIn(address.parameters) ?? "", address) : hash;
 }
 
