@@ -21,7 +21,6 @@ import { sumBy } from "#beam/numeric/index.ts";
 import { readMoves } from "#mabeam/platform/index.ts";
 import { readVariables, variablesOf } from "#mabeam/variables/index.ts";
 import type { MetricSeries, RunAssigns, ViewName } from "./assigns/views.ts";
-import { withMeasurementSeries } from "./board/measurement-board.ts";
 import { changeFeatures } from "./change-features.ts";
 import type {
   CompareApi,
@@ -39,6 +38,7 @@ import type { Driving, LiveView } from "./live-view.ts";
 import { type LoadResource, loadSpec, openSpec } from "./open-spec.ts";
 import type { CarriedParameters, FeatureChange, Parameters, Reply } from "./protocol.ts";
 import { bugProblem, variationsOf } from "./variations.ts";
+import { withMeasurementSeries } from "./views/board/measurement-board.ts";
 import { eventRow } from "./views/event-rows.ts";
 import { createView, loadView } from "./views/index.ts";
 import { createTelemetryView } from "./views/telemetry-view.ts";

@@ -17,8 +17,8 @@ import { type MetricDefinition, type MetricReading, quantilesOf } from "#foundat
 import { shownMetrics } from "#mabeam/platform/index.ts";
 import type { AlertRow, AlertRuleRow, AlertsAssigns, PastAlertRow } from "../assigns/alerts.ts";
 import type { MetricCard, MetricSeries, Subsystem, TelemetryAssigns } from "../assigns/views.ts";
-import { measurementBoard } from "../board/measurement-board.ts";
 import type { LiveView } from "../live-view.ts";
+import { measurementBoard } from "./board/measurement-board.ts";
 import { accuracyIn, perSecond, scenarioSeries, shownSamples, timeOf } from "./scenario-series.ts";
 
 /** Defined where there are agents that learn. */

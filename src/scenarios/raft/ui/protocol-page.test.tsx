@@ -6,7 +6,7 @@ import { EVENT_KIND } from "#beam/kernel/index.ts";
 import { openFigure } from "#testing/testkit/figure-run.ts";
 import { stepThrough } from "#testing/testkit/message-steps.ts";
 import { textsOf } from "#testing/testkit/picture-texts.tsx";
-import { raftMessageIn } from "#worker/raft-log/reading.ts";
+import { raftMessageIn } from "#worker/views/raft-log/reading.ts";
 
 const crash = (atUs: number, target: string) => ({ atUs, action: { kind: "crash_node", target } }) as const;
 const ELECTION = { scenario: "raft-basics", seed: 16, startUs: 710_000, endUs: 1_500_000 };

@@ -8,8 +8,8 @@ import type { Flight } from "#beam/world/flights.ts";
 import { clusterNodes } from "#beam/world/scenario.ts";
 import type { RaftMessage } from "#foundation/consensus/index.ts";
 import type { LiveView } from "#worker/live-view.ts";
-import { type DiskMemory, type Lane, raftMessageIn, readLane } from "#worker/raft-log/reading.ts";
 import { faultsNow, nextEventUs } from "#worker/views/instant.ts";
+import { type DiskMemory, type Lane, raftMessageIn, readLane } from "#worker/views/raft-log/reading.ts";
 import {
   type Content,
   PROTOCOL_COLUMNS,

@@ -12,10 +12,16 @@ import { clusterNodes } from "#beam/world/scenario.ts";
 import { isServerHung } from "#foundation/consensus/index.ts";
 import { readErrors } from "#foundation/errors/index.ts";
 import type { LiveView } from "#worker/live-view.ts";
-import { type Context, contextOf } from "#worker/raft-log/context.ts";
-import { historyOf } from "#worker/raft-log/history.ts";
-import { type DiskMemory, type Lane, membershipOf, readLane, timerOf } from "#worker/raft-log/reading.ts";
-import { termsOf } from "#worker/raft-log/story.ts";
+import { type Context, contextOf } from "#worker/views/raft-log/context.ts";
+import { historyOf } from "#worker/views/raft-log/history.ts";
+import {
+  type DiskMemory,
+  type Lane,
+  membershipOf,
+  readLane,
+  timerOf,
+} from "#worker/views/raft-log/reading.ts";
+import { termsOf } from "#worker/views/raft-log/story.ts";
 import type { Trainer } from "../scenarios/seven-trainers.ts";
 import {
   type Leadership,

@@ -16,8 +16,6 @@ import {
   readInterests,
   type TelemetrySample,
 } from "#mabeam/platform/index.ts";
-import { flowText, outcomeText, worstFirst } from "#worker/board/request-mechanism.ts";
-import { byNode, failureColumn, queueColumn, queueRow, requestRows } from "#worker/board/request-rows.ts";
 import type {
   Aftermath,
   ColumnSpec,
@@ -27,6 +25,14 @@ import type {
   RowSpec,
   TelemetryDeclaration,
 } from "#worker/telemetry-rows.ts";
+import { flowText, outcomeText, worstFirst } from "#worker/views/board/request-mechanism.ts";
+import {
+  byNode,
+  failureColumn,
+  queueColumn,
+  queueRow,
+  requestRows,
+} from "#worker/views/board/request-rows.ts";
 import type { ServingParameters } from "../feature.ts";
 import { batchCostUs } from "../model/batch-cost.ts";
 import { METRICS } from "../model/metrics.ts";

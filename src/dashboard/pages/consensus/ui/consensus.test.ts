@@ -7,7 +7,7 @@ import { Run } from "#analysis/run/run.ts";
 import { markPress } from "#beam/world/press.ts";
 import { readProposals } from "#mabeam/platform/index.ts";
 import { openRun, optionsFor } from "#testing/testkit/sim/open-run.ts";
-import { readLane } from "#worker/raft-log/reading.ts";
+import { readLane } from "#worker/views/raft-log/reading.ts";
 import { PictureWidth } from "../../../parts/picture/picture.tsx";
 import { createConsensusView } from "../view/consensus-view.ts";
 import { crashAction, cutAction } from "./consensus-actions.ts";

@@ -9,8 +9,8 @@ import { nodeName } from "#beam/base/index.ts";
 import { formatTerm, type Term } from "#beam/kernel/index.ts";
 import type { Scenario } from "#beam/world/scenario.ts";
 import { type Proposal, parseCommand } from "#mabeam/variables/index.ts";
-import type { Context } from "#worker/raft-log/context.ts";
-import type { EntryReading } from "#worker/raft-log/reading.ts";
+import type { Context } from "#worker/views/raft-log/context.ts";
+import type { EntryReading } from "#worker/views/raft-log/reading.ts";
 import type { LogColumn } from "./consensus-assigns.ts";
 
 /** Of committed entries. What is required is shown in any case, and the rest while it fits. */

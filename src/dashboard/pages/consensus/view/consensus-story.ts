@@ -6,8 +6,8 @@ import { eventIdText } from "#analysis/narration/why.ts";
 import { nodeName } from "#beam/base/index.ts";
 import { OPEN_MAX } from "#foundation/consensus/index.ts";
 import type { Proposal } from "#mabeam/variables/index.ts";
-import type { Context } from "#worker/raft-log/context.ts";
-import type { Lane } from "#worker/raft-log/reading.ts";
+import type { Context } from "#worker/views/raft-log/context.ts";
+import type { Lane } from "#worker/views/raft-log/reading.ts";
 import type { InterruptedVote, LogServer, LogStory } from "./consensus-assigns.ts";
 import { termAt } from "./consensus-columns.ts";
 

@@ -19,9 +19,9 @@ import {
   variablesOf,
 } from "#mabeam/variables/index.ts";
 import { type LiveView, numberParam, type ViewParams } from "#worker/live-view.ts";
-import { type Context, contextOf } from "#worker/raft-log/context.ts";
-import { committedUsOf, historyOf } from "#worker/raft-log/history.ts";
-import { configurationText, votersOf } from "#worker/raft-log/messages.ts";
+import { type Context, contextOf } from "#worker/views/raft-log/context.ts";
+import { committedUsOf, historyOf } from "#worker/views/raft-log/history.ts";
+import { configurationText, votersOf } from "#worker/views/raft-log/messages.ts";
 import {
   type ConfigurationReading,
   type DiskMemory,
@@ -29,8 +29,8 @@ import {
   type Lane,
   membershipOf,
   readLane,
-} from "#worker/raft-log/reading.ts";
-import { readElection, type SettledElection, termsOf } from "#worker/raft-log/story.ts";
+} from "#worker/views/raft-log/reading.ts";
+import { readElection, type SettledElection, termsOf } from "#worker/views/raft-log/story.ts";
 import {
   type DecisionLog,
   LISTED_ENTRIES,

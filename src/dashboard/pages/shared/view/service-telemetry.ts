@@ -6,9 +6,15 @@ import type { Sample } from "#analysis/run/samples.ts";
 import { nodeName, SECOND_US } from "#beam/base/index.ts";
 import { sum } from "#beam/numeric/index.ts";
 import { type ClientFigures, type RequestFigures, readClientFigures } from "#mabeam/platform/index.ts";
-import { flowText, outcomeText, worstFirst } from "#worker/board/request-mechanism.ts";
-import { byNode, failureColumn, queueColumn, queueRow, requestRows } from "#worker/board/request-rows.ts";
 import type { Aftermath, DeclareTelemetry, Mechanism } from "#worker/telemetry-rows.ts";
+import { flowText, outcomeText, worstFirst } from "#worker/views/board/request-mechanism.ts";
+import {
+  byNode,
+  failureColumn,
+  queueColumn,
+  queueRow,
+  requestRows,
+} from "#worker/views/board/request-rows.ts";
 
 export const declareTelemetry: DeclareTelemetry = ({ world }) => {
   const clients = readClientFigures(world.nodes);

@@ -22,10 +22,10 @@ import {
 } from "#mabeam/platform/index.ts";
 import { variableOf } from "#mabeam/variables/index.ts";
 import type { AlertLane, Board, Happening, NodeLane, NodeRole, Span } from "#worker/assigns/board.ts";
-import { idsIn, spanOf } from "#worker/board/params.ts";
-import { linesOf, renderRow, sampledMoments } from "#worker/board/read-rows.ts";
 import type { ViewExtension, ViewParams } from "#worker/live-view.ts";
 import type { Moment, TelemetryDeclaration } from "#worker/telemetry-rows.ts";
+import { idsIn, spanOf } from "#worker/views/board/params.ts";
+import { linesOf, renderRow, sampledMoments } from "#worker/views/board/read-rows.ts";
 import { domainRow } from "#worker/views/domain-rows.ts";
 import { readActionMarks } from "../../shared/view/action-marks.ts";
 import { hasPlatform } from "../../shared/view/has-platform.ts";

@@ -2,7 +2,7 @@
 
 import { type KeyboardEvent, type PointerEvent, type ReactNode, useState } from "react";
 import type { Board, Span } from "#worker/assigns/board.ts";
-import { rangeAround } from "#worker/board/params.ts";
+import { rangeAround } from "#worker/views/board/params.ts";
 import { timeTicks } from "../../../../parts/charts/ticks.ts";
 import { useTextScale, useWidth } from "../../../../parts/charts/use-width.ts";
 import { boxOf, cssPercent, placeLabels, shareOf } from "./geometry.ts";

@@ -3,7 +3,7 @@
 import { type ComponentType, memo, type ReactNode, useState } from "react";
 import { SECOND_US } from "#beam/base/index.ts";
 import type { Board } from "#worker/assigns/board.ts";
-import { idsIn, RANGE_S } from "#worker/board/params.ts";
+import { idsIn, RANGE_S } from "#worker/views/board/params.ts";
 import type { PageProps } from "../../../../page.ts";
 import { PageIntro } from "../../../../parts/story-cards.tsx";
 import { runStore, useRun } from "../../../../state/hooks.ts";

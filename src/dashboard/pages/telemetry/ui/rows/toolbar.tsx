@@ -1,7 +1,7 @@
 /** The controls of the rows: their time range, and the buttons that open a panel beside them. */
 import { type ComponentType, type ReactNode, useEffect, useRef, useState } from "react";
 import type { Board } from "#worker/assigns/board.ts";
-import { RANGE_S } from "#worker/board/params.ts";
+import { RANGE_S } from "#worker/views/board/params.ts";
 import { Card } from "../../../../parts/page.tsx";
 import { RangeSelect } from "../../../shared/ui/rows/time-layer.tsx";
 import type { ListRow, MomentProps } from "./rows.tsx";

@@ -3,8 +3,8 @@
 import { useEffect, useMemo, useRef } from "react";
 import { SECOND_US } from "#beam/base/index.ts";
 import type { Board } from "#worker/assigns/board.ts";
-import { spanOf } from "#worker/board/params.ts";
 import type { ViewParams } from "#worker/live-view.ts";
+import { spanOf } from "#worker/views/board/params.ts";
 import { useThrottled } from "../../../../parts/charts/use-throttled.ts";
 import { useRun, useRunState } from "../../../../state/hooks.ts";
 

@@ -8,7 +8,7 @@
 import { EVENT_KIND, type Node } from "#beam/kernel/index.ts";
 import { serverStateOf } from "#beam/otp/index.ts";
 import { readServer } from "#foundation/consensus/index.ts";
-import type { ConsensusMembership } from "../assigns/raft-log.ts";
+import type { ConsensusMembership } from "../../assigns/raft-log.ts";
 
 export interface EntryReading {
   readonly kind: string;

@@ -4,7 +4,7 @@ import { failedShareOf, isTooSlow } from "#analysis/cluster/picture-data.ts";
 import { FIGURES } from "#analysis/figures/named-figures.ts";
 import { nodeName } from "#beam/base/index.ts";
 import type { ClientFigures, RequestFigures, TelemetrySample } from "#mabeam/platform/index.ts";
-import type { ColumnSpec, Moment, RowSpec } from "../telemetry-rows.ts";
+import type { ColumnSpec, Moment, RowSpec } from "../../telemetry-rows.ts";
 
 export function byNode(
   { secondIn }: ClientFigures,

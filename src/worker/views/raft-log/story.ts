@@ -8,7 +8,7 @@ import type {
   ConsensusElection,
   ConsensusRound,
   ConsensusTerm,
-} from "../assigns/raft-log.ts";
+} from "../../assigns/raft-log.ts";
 import type { Context } from "./context.ts";
 import type { Attempt, PreVote } from "./history.ts";
 import { votersOf } from "./messages.ts";

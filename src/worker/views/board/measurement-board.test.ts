@@ -3,7 +3,7 @@
 import { expect, it } from "vitest";
 import { figureText } from "#dashboard/pages/shared/ui/rows/readings.ts";
 import { openIexSession } from "#testing/testkit/iex-session.ts";
-import { createTelemetryView } from "../views/telemetry-view.ts";
+import { createTelemetryView } from "../telemetry-view.ts";
 import { withMeasurementSeries } from "./measurement-board.ts";
 
 const ALL = Number.POSITIVE_INFINITY;

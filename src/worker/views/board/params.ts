@@ -3,8 +3,8 @@
  * `add`, `hide` and `split` list the ids of rows, separated by commas.
  */
 
-import type { Span } from "../assigns/board.ts";
-import type { ViewParams } from "../live-view.ts";
+import type { Span } from "../../assigns/board.ts";
+import type { ViewParams } from "../../live-view.ts";
 
 export const RANGE_S = { min: 10, initial: 60 } as const;
 

@@ -7,11 +7,11 @@ import type { Timeline } from "#analysis/timeline/timeline.ts";
 import { nodeName, SECOND_US } from "#beam/base/index.ts";
 import { sumBy } from "#beam/numeric/index.ts";
 import type { EventTotals, EventTotalsByNode, MeasurementTotals } from "#beam/world/telemetry-totals.ts";
-import type { Board } from "../assigns/board.ts";
-import type { MetricSeries } from "../assigns/views.ts";
-import type { ViewParams } from "../live-view.ts";
-import { growthOf, type Moment, type RowReading, type RowSpec } from "../telemetry-rows.ts";
-import { shownSamples } from "../views/scenario-series.ts";
+import type { Board } from "../../assigns/board.ts";
+import type { MetricSeries } from "../../assigns/views.ts";
+import type { ViewParams } from "../../live-view.ts";
+import { growthOf, type Moment, type RowReading, type RowSpec } from "../../telemetry-rows.ts";
+import { shownSamples } from "../scenario-series.ts";
 import { idsIn, spanOf } from "./params.ts";
 import { renderRow, sampledMoments } from "./read-rows.ts";
 

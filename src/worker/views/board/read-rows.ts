@@ -2,8 +2,8 @@
 
 import type { Run } from "#analysis/run/run.ts";
 import { labelNode, nodeName, SECOND_US } from "#beam/base/index.ts";
-import type { Line, Row, Span } from "../assigns/board.ts";
-import type { Moment, RowSpec } from "../telemetry-rows.ts";
+import type { Line, Row, Span } from "../../assigns/board.ts";
+import type { Moment, RowSpec } from "../../telemetry-rows.ts";
 
 /** The whole seconds of the span, and the present if it lies inside. */
 export function sampledMoments(
