@@ -252,6 +252,7 @@ const architecture: Architecture = {
     "src/api/platform.ts",
     "src/testing/testkit/setup.ts",
   ],
+  scenarioContract: "src/analysis/scenario-contract.ts",
   // src/catalog/messages.test.ts searches the sources for event catalogues.
   discoveredExports: /_EVENTS$/,
   keptExports: {
@@ -571,6 +572,16 @@ describe("the checker", () => {
   ])("finds among the exports %s", (_what, files, paths) => {
     const found = checkTree(architecture, new Map(Object.entries(files)), new Map());
     expect(found.filter(({ rule }) => rule === "unused-export").map(({ path }) => path)).toEqual(paths);
+  });
+
+  it.each([
+    ["src/ml/learning/more.ts", "#beam/world/scenario.ts", 1],
+    ["src/beam/world/more.ts", "./scenario.ts", 1],
+    ["src/analysis/scenario-contract.ts", "#beam/world/scenario.ts", 0],
+    ["src/ml/learning/more.ts", "#beam/kernel/events.ts", 0],
+  ])("lets only the contract extend Scenario: %s declares %s", (path, module, count) => {
+    const code = `// More.\ndeclare module "${module}" { interface Scenario { more?: 1 } }`;
+    expect(violationsWith({ [path]: code })).toEqual(Array(count).fill(`contract ${path}`));
   });
 
   it("finds files that import each other", () => {

@@ -33,12 +33,3 @@ export interface PlainApplication {
   readonly cluster: ClusterPictureData;
   readonly faults: OutageWindow;
 }
-
-declare module "#beam/world/scenario.ts" {
-  interface Scenario {
-    /** Present if the platform runs a user's service or application. */
-    readonly ownSystem?: OwnSystem;
-    /** Present if the nodes run an Elixir application without the platform. */
-    readonly readApplication?: (run: Run) => PlainApplication;
-  }
-}

@@ -22,14 +22,6 @@ import { countedBallots, decidingRule, isAccepted } from "../narration/vote-word
 import type { Run } from "../run/run.ts";
 import { type ObservedTrial, readObservedTrials } from "../trials/observed-trials.ts";
 import type { Change, Decision, Effect, ResponseOf } from "./incident.ts";
-import type { TEAM_READER } from "./team-series.ts";
-
-declare module "#beam/world/scenario.ts" {
-  interface Scenario {
-    /** Present with a user's own team. It reads the team's part in incidents. */
-    readonly teamReader?: typeof TEAM_READER;
-  }
-}
 
 export type Rollback = ResponseOf<"rollback"> & { readonly atUs: number };
 

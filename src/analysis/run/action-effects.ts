@@ -5,7 +5,7 @@
  * Invariant: bounded; the earliest events are kept, so that a response keeps its time.
  */
 
-import { type EventName, formatTerm, type Node } from "#beam/kernel/index.ts";
+import { type EventName, formatTerm } from "#beam/kernel/index.ts";
 import { tryReading } from "#beam/world/console-errors.ts";
 import type { DomainEvent } from "#beam/world/domain-log.ts";
 import type { ActionSpec } from "#beam/world/faults/action-spec.ts";
@@ -18,14 +18,6 @@ import type { Dip } from "../incident/incident.ts";
 import { type CrashCount, withCrash } from "./crash-counts.ts";
 import type { InputNote } from "./input-note.ts";
 import type { Scoreboard } from "./scoreboard.ts";
-
-// The scenario supplies it, because this file is in the first download and the platform is not.
-declare module "#beam/world/scenario.ts" {
-  interface Scenario {
-    /** Whether a variable of this name affects training, so that a new value can lower the model's score. */
-    readonly affectsTraining?: (nodes: readonly Node[], variable: string) => boolean;
-  }
-}
 
 export interface ActionEffects {
   readonly note: InputNote;

@@ -5,12 +5,6 @@ import type { Action } from "#beam/world/faults/action.ts";
 import type { World } from "#beam/world/world.ts";
 import { readLeader } from "#foundation/consensus/index.ts";
 
-declare module "#beam/world/scenario.ts" {
-  interface Scenario {
-    readonly invitation?: Invite;
-  }
-}
-
 export interface SuggestedAction {
   /** The node or process at which the button points. */
   readonly target: string;

@@ -9,17 +9,6 @@ import type { ApplicationStates } from "../application/states.ts";
 import type { Scrape } from "../exports/scrape.ts";
 import type { Accuracy } from "./scoreboard.ts";
 
-declare module "#beam/world/scenario.ts" {
-  interface Scenario {
-    /** Its metrics at each whole second, for Prometheus rules; kept in `Sample.scrape`. Must not touch the world. */
-    readonly scrape?: (world: World) => Scrape;
-    /** Its `:telemetry` events so far; kept in `Sample.eventTotals`, which no export holds. */
-    readonly eventTotals?: (world: World) => EventTotalsByNode;
-    /** What its service has lost so far; kept in `Sample.losses`, which no export holds. */
-    readonly losses?: (world: World) => Losses | undefined;
-  }
-}
-
 /** Since the start of the run. `events` are those of the objectives, good or bad. */
 export interface Losses {
   readonly lost: number;

@@ -2,6 +2,9 @@
  * A scenario defines a simulated system as a value: nodes, code, parameters, checkers and scripted inputs. The page,
  * the command line and the tests all run the same value.
  *
+ * The members that concern higher layers, such as platform features and trained models, are all in
+ * `analysis/scenario-contract.ts`.
+ *
  * Invariants: `code` and `boot` are pure functions of the parameters and resources; a scenario holds no state.
  */
 
@@ -145,105 +148,34 @@ export interface FaultModel {
 
 /** `P` is the `ParametersOf` its own list of parameters. */
 export interface Scenario<P = Parameters> extends ScenarioSummary {
+  // The cluster
+
   readonly nodes: number;
+  /** The parameter that sets the number of nodes; `nodes` is then only its default. */
+  readonly nodesParameter?: string;
+  /** The same scenario on another number of nodes, where it comes in any size. */
+  readonly withNodes?: (nodes: number) => Scenario;
+  /** The last node, if it stands for the world outside the cluster. A partition cuts its links only if it names it. */
+  readonly outsideNode?: number;
+  /** Nodes that fail together, such as those of a zone, by name. */
+  readonly failureDomains?: ReadonlyMap<string, readonly number[]>;
+  readonly schedulers: number;
+  readonly handlerCostUs: number;
+  /** How long a write to disk takes to become durable, in µs; absent: no time. */
+  readonly syncUs?: number;
+
+  // The network
+
   readonly link: LinkModel;
   readonly linkBetween?: LinkBetween;
   /** Absent: signals go straight onto the links, which may lose, repeat and reorder them. */
   readonly distribution?: (world: World) => Distribution;
   /** Without `distribution`: whether a cut of one direction ends the connection at both ends, as in Erlang. Absent: the other direction stays open. */
   readonly closesBothEnds?: boolean;
-  /** Nodes that fail together, such as those of a zone, by name. */
-  readonly failureDomains?: ReadonlyMap<string, readonly number[]>;
-  /** The last node, if it stands for the world outside the cluster. A partition cuts its links only if it names it. */
-  readonly outsideNode?: number;
-  readonly schedulers: number;
-  readonly handlerCostUs: number;
-  /** How long a write to disk takes to become durable, in µs; absent: no time. */
-  readonly syncUs?: number;
+
+  // Parameters and code
+
   readonly parameters: readonly ParameterSpec[];
-  /** Cheaper settings for campaigns, where faults matter and the quality of results does not. */
-  readonly campaignParameters?: P;
-  /** Narrows what campaigns draw to what the real system can meet. */
-  readonly faultModel?: FaultModel;
-  readonly resources: readonly string[];
-  readonly charts?: readonly ScenarioChart[];
-  /** Its results so far besides the lines of its charts, the most important first. Read every second; must not touch the world. */
-  readonly results?: (world: World) => readonly RunResult[];
-  /** Sentences for its own events. */
-  readonly messages?: Messages;
-  readonly checkers: readonly Checker[];
-  /** Why the system as it is configured now is meant to break this checker, if it is. Must not touch the nodes. */
-  readonly whyExpected?: (checker: string, nodes: readonly Node[]) => string | undefined;
-  /**
-   * The next moment after `nowUs` at which people may want to give inputs, or Infinity. A host can hold the run there. It must be
-   * known 100 ms ahead. Must not touch the nodes.
-   */
-  readonly nextHoldUs?: (nodes: readonly Node[], nowUs: number) => number;
-  readonly code: (parameters: P, resources: Resources) => readonly Module[];
-  /** What a node starts as its first process. The run's seed is for data that several nodes must agree on without messages. */
-  readonly boot: (node: number, parameters: P, seed?: number) => Mfa;
-  /** The actions it supports beyond those on processes, nodes, links and disks. */
-  readonly actions?: readonly ActionSpec[];
-  readonly variables?: readonly ScenarioVariable[];
-  /** True where actions may name a setting in place of a variable. */
-  readonly takesSettings?: boolean;
-  /** Registered names that no process has right after boot, but one may have later; a function where the user's files name them. */
-  readonly laterProcesses?:
-    | readonly string[]
-    | ((parameters: Parameters, resources: Resources) => readonly string[]);
-  /** Names that saved journals, links and plans may use for a process, each with its registered name. */
-  readonly aliases?: (parameters: Parameters, resources: Resources) => ReadonlyMap<string, string>;
-  /** Why no process has this name on the node, in the terms of the scenario's language. Undefined gives the general sentence. */
-  readonly whyNoProcess?: (nodes: readonly Node[], node: number, name: string) => string | undefined;
-  /** Whether the node's program is still starting. An input for a name that it has yet to register waits for that. */
-  readonly isStarting?: (node: Node) => boolean;
-  /** Memory for time travel, if the default of 64 MB holds too few checkpoints of this scenario. */
-  readonly checkpointBudgetBytes?: number;
-  /** What the feature's own page needs of each whole second; kept in `Sample.custom`. Must not touch the nodes. */
-  readonly sample?: (nodes: readonly Node[], world?: Pick<World, "nodes" | "network" | "nowUs">) => unknown;
-  /** Like `sample`, for the Telemetry page; kept in `Sample.telemetry`, which no export holds. */
-  readonly sampleTelemetry?: (world: Pick<World, "nodes" | "network" | "nowUs">) => unknown;
-  /**
-   * A measurement over time that no single node can take. It is called after every event and input, so it must be cheap,
-   * and returns the next immutable value of `world.measured`. Must not touch the world.
-   */
-  readonly measure?: (world: World) => unknown;
-  /** Sentences on probable mistakes in a user's code that have not failed the run. Must not touch the world. */
-  readonly notes?: (world: World) => readonly string[];
-  /** Where its nodes keep cluster-wide process names, for pages that show what a lookup returns. */
-  readonly nameTables?: NameTables;
-  /** The results of a run as JSON data, for `run --summary`. Must not touch the nodes. */
-  readonly summarize?: (nodes: readonly Node[], given: SummaryInput) => unknown;
-  /** What makes its results less than they seem, as sentences; without nodes, what the parameters show. Must not touch the nodes. */
-  readonly warnings?: (nodes: readonly Node[], parameters: Parameters) => readonly string[];
-  /** Mistakes in a user's options that only a run can show, each with its file and line. `run` fails on them. Must not touch the nodes. */
-  readonly mistakes?: (nodes: readonly Node[]) => readonly string[];
-  /** The options and defaults that a user's code names, for `retiredParametersNote`. */
-  readonly namedInCode?: Parameters;
-  /** Of a user's code: what was left out or assumed when it was loaded, as sentences. */
-  readonly loadNotes?: readonly string[];
-  /** The dependencies of a user's application that were not fetched, or that are written in Erlang. */
-  readonly missingPackages?: readonly string[];
-  /** Of Elixir source that declares nothing to start: the calls that were guessed in its place. */
-  readonly guessedStarts?: readonly string[];
-  /** Of a project: its code without the files that no run in this thread has read, for a journal. Undefined if that is all of it. */
-  readonly codeThatWasRead?: () => { readonly reference: string; readonly bytes: Uint8Array } | undefined;
-  /** What is wrong with the user's files or tables, as a sentence. Hosts ask before they call `code`. */
-  readonly checkFiles?: (parameters: Parameters, resources: Resources) => string | undefined;
-  /** How long its processes take to start, where the user sets that; campaigns allow restarts so much longer. */
-  readonly startUpUs?: (parameters: Parameters, resources: Resources) => number;
-  /** Added to the healthy phase of a campaign, where a liveness invariant allows more time than that phase has. */
-  readonly extraHealthyUs?: number;
-  /** Whether clients emit `client.invoked` and `client.returned`, so that a history can be checked for linearizability. */
-  readonly recordsHistory?: boolean;
-  /** Whether members join and leave during a run; campaigns then interrupt such changes on purpose. */
-  readonly changesMembership?: boolean;
-  /** How long a node must be unreachable before its work moves; campaigns then lose a node for longer on purpose. */
-  readonly failoverUs?: number;
-  /** The same scenario on another number of nodes, where it comes in any size. */
-  readonly withNodes?: (nodes: number) => Scenario;
-  /** The parameter that sets the number of nodes; `nodes` is then only its default. */
-  readonly nodesParameter?: string;
   /** The fields that depend on the parameters; `settled` puts them in place. It may be called before `checkFiles`. */
   readonly withParameters?: (
     parameters: Parameters,
@@ -260,13 +192,113 @@ export interface Scenario<P = Parameters> extends ScenarioSummary {
       | "faultModel"
     >
   >;
+  readonly resources: readonly string[];
+  /** What is wrong with the user's files or tables, as a sentence. Hosts ask before they call `code`. */
+  readonly checkFiles?: (parameters: Parameters, resources: Resources) => string | undefined;
+  readonly code: (parameters: P, resources: Resources) => readonly Module[];
+  /** What a node starts as its first process. The run's seed is for data that several nodes must agree on without messages. */
+  readonly boot: (node: number, parameters: P, seed?: number) => Mfa;
+
+  // Inputs
+
   /** Inputs that belong to the scenario itself, in order of time; a person's come on top. */
   readonly script?: readonly InputRecord[];
   /** The same where the seed decides what happens; `settled` puts it in the place of `script`. */
   readonly drawScript?: (seed: number) => readonly InputRecord[];
+  /** The actions it supports beyond those on processes, nodes, links and disks. */
+  readonly actions?: readonly ActionSpec[];
+  readonly variables?: readonly ScenarioVariable[];
+  /** True where actions may name a setting in place of a variable. */
+  readonly takesSettings?: boolean;
+  /**
+   * The next moment after `nowUs` at which people may want to give inputs, or Infinity. A host can hold the run there. It must be
+   * known 100 ms ahead. Must not touch the nodes.
+   */
+  readonly nextHoldUs?: (nodes: readonly Node[], nowUs: number) => number;
+
+  // Processes that inputs name
+
+  /** Registered names that no process has right after boot, but one may have later; a function where the user's files name them. */
+  readonly laterProcesses?:
+    | readonly string[]
+    | ((parameters: Parameters, resources: Resources) => readonly string[]);
+  /** Names that saved journals, links and plans may use for a process, each with its registered name. */
+  readonly aliases?: (parameters: Parameters, resources: Resources) => ReadonlyMap<string, string>;
+  /** Why no process has this name on the node, in the terms of the scenario's language. Undefined gives the general sentence. */
+  readonly whyNoProcess?: (nodes: readonly Node[], node: number, name: string) => string | undefined;
+  /** Whether the node's program is still starting. An input for a name that it has yet to register waits for that. */
+  readonly isStarting?: (node: Node) => boolean;
+
+  // Invariants
+
+  readonly checkers: readonly Checker[];
+  /** Why the system as it is configured now is meant to break this checker, if it is. Must not touch the nodes. */
+  readonly whyExpected?: (checker: string, nodes: readonly Node[]) => string | undefined;
+  /** Whether clients emit `client.invoked` and `client.returned`, so that a history can be checked for linearizability. */
+  readonly recordsHistory?: boolean;
+
+  // Campaigns
+
+  /** Cheaper settings for campaigns, where faults matter and the quality of results does not. */
+  readonly campaignParameters?: P;
+  /** Narrows what campaigns draw to what the real system can meet. */
+  readonly faultModel?: FaultModel;
+  /** How long its processes take to start, where the user sets that; campaigns allow restarts so much longer. */
+  readonly startUpUs?: (parameters: Parameters, resources: Resources) => number;
+  /** Added to the healthy phase of a campaign, where a liveness invariant allows more time than that phase has. */
+  readonly extraHealthyUs?: number;
+  /** Whether members join and leave during a run; campaigns then interrupt such changes on purpose. */
+  readonly changesMembership?: boolean;
+  /** How long a node must be unreachable before its work moves; campaigns then lose a node for longer on purpose. */
+  readonly failoverUs?: number;
+
+  // Observation
+
+  /** Sentences for its own events. */
+  readonly messages?: Messages;
+  readonly charts?: readonly ScenarioChart[];
+  /** What the scenario's own page needs of each whole second; kept in `Sample.custom`. Must not touch the nodes. */
+  readonly sample?: (nodes: readonly Node[], world?: Pick<World, "nodes" | "network" | "nowUs">) => unknown;
+  /** Like `sample`, for the Telemetry page; kept in `Sample.telemetry`, which no export holds. */
+  readonly sampleTelemetry?: (world: Pick<World, "nodes" | "network" | "nowUs">) => unknown;
+  /**
+   * A measurement over time that no single node can take. It is called after every event and input, so it must be cheap,
+   * and returns the next immutable value of `world.measured`. Must not touch the world.
+   */
+  readonly measure?: (world: World) => unknown;
+  /** Where its nodes keep cluster-wide process names, for pages that show what a lookup returns. */
+  readonly nameTables?: NameTables;
+  /** Memory for time travel, if the default of 64 MB holds too few checkpoints of this scenario. */
+  readonly checkpointBudgetBytes?: number;
+
+  // Results
+
+  /** Its results so far besides the lines of its charts, the most important first. Read every second; must not touch the world. */
+  readonly results?: (world: World) => readonly RunResult[];
+  /** The results of a run as JSON data, for `run --summary`. Must not touch the nodes. */
+  readonly summarize?: (nodes: readonly Node[], given: SummaryInput) => unknown;
+  /** What makes its results less than they seem, as sentences; without nodes, what the parameters show. Must not touch the nodes. */
+  readonly warnings?: (nodes: readonly Node[], parameters: Parameters) => readonly string[];
+
+  // A user's code
+
+  /** Sentences on probable mistakes in a user's code that have not failed the run. Must not touch the world. */
+  readonly notes?: (world: World) => readonly string[];
+  /** Mistakes in a user's options that only a run can show, each with its file and line. `run` fails on them. Must not touch the nodes. */
+  readonly mistakes?: (nodes: readonly Node[]) => readonly string[];
+  /** The options and defaults that a user's code names, for `retiredParametersNote`. */
+  readonly namedInCode?: Parameters;
+  /** Of a user's code: what was left out or assumed when it was loaded, as sentences. */
+  readonly loadNotes?: readonly string[];
+  /** The dependencies of a user's application that were not fetched, or that are written in Erlang. */
+  readonly missingPackages?: readonly string[];
+  /** Of Elixir source that declares nothing to start: the calls that were guessed in its place. */
+  readonly guessedStarts?: readonly string[];
+  /** Of a project: its code without the files that no run in this thread has read, for a journal. Undefined if that is all of it. */
+  readonly codeThatWasRead?: () => { readonly reference: string; readonly bytes: Uint8Array } | undefined;
 }
 
-/** Gives all scenarios of a feature the same messages. */
+/** Gives all scenarios of a folder the same messages. */
 export function withMessages(messages: Messages, scenarios: readonly Scenario[]): readonly Scenario[] {
   const attach = (scenario: Scenario): Scenario => {
     const { withNodes } = scenario;

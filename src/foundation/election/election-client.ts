@@ -56,13 +56,6 @@ export interface ElectionView extends Leadership {
   readonly dueUs: number;
 }
 
-declare module "#beam/world/scenario.ts" {
-  interface Scenario {
-    /** Where an election service, not the log, chooses the leader shown on the page: its state on a node. */
-    readonly election?: (node: Node) => ElectionView | undefined;
-  }
-}
-
 /** The view of an election server; undefined for any other process. Does not touch the run. */
 export function readElection(process: Process): ElectionView | undefined {
   const server = serverStateOf(process);

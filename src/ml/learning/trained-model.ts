@@ -11,13 +11,6 @@ import { layoutOf, type ModelShape } from "./model.ts";
 import type { Preprocessing } from "./preprocessing.ts";
 import { shapeOfWeights } from "./width.ts";
 
-declare module "#beam/world/scenario.ts" {
-  interface Scenario {
-    /** The model that `export --format onnx` writes, or why there is none now. Must not touch the nodes. */
-    readonly trainedModel?: ReadTrainedModel;
-  }
-}
-
 export type ReadTrainedModel = (
   nodes: readonly Node[],
   given: { readonly parameters: Parameters; readonly resources: Resources },

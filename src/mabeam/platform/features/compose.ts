@@ -30,21 +30,6 @@ import { keepHiddenDefaults, removeHiddenNames } from "./own-names.ts";
 import { composeReaders, composeResults } from "./readers.ts";
 import { featureIdsIn, WITH_PARAMETER, whyInConflict } from "./summary.ts";
 
-declare module "#beam/world/scenario.ts" {
-  interface Scenario {
-    /** The platform features that it runs, in their order. */
-    readonly features?: readonly PlatformFeature[];
-    /** Those of them that it has without the parameter `with`. */
-    readonly presetFeatures?: readonly PlatformFeature[];
-    /** The same scenario with these features besides its own, or why they cannot run together. */
-    readonly withFeatures?: (added: readonly PlatformFeature[]) => Result<Scenario>;
-    /** Whether a user's own team runs beside a service, which has `requests` or a setting that is a variable. */
-    readonly hasTeamBesideService?: boolean;
-    /** Present if a user's own team tunes a service that the built-in agents could tune too. It is the scenario in which they do. */
-    readonly withBuiltInTuner?: () => Scenario;
-  }
-}
-
 /** A named choice of features, with the settings that show them best. */
 export interface Preset {
   /** Absent for the platform itself. */

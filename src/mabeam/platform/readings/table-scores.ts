@@ -10,13 +10,6 @@ import type { ModelReport, ReportSubject, TABLE_SCORER, TableBaselines } from "#
 import type { PlatformParameters } from "../setup/parameters.ts";
 import { taskOf } from "../setup/task.ts";
 
-declare module "#beam/world/scenario.ts" {
-  interface Scenario {
-    /** What the scores of a run on a user's table are, and what they have to beat. Must not touch the nodes. */
-    readonly baselines?: (nodes: readonly Node[]) => TableBaselines | undefined;
-  }
-}
-
 declare module "#ml/learning/trained-model.ts" {
   interface TrainedModel {
     /** Present if its source knows better rows to score it on than the task's validation rows. */

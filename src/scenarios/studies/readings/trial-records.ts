@@ -5,13 +5,6 @@ import type { Node } from "#beam/kernel/index.ts";
 import { pointAt, type Space } from "#ml/samplers/index.ts";
 import { readStudy } from "./study.ts";
 
-declare module "#beam/world/scenario.ts" {
-  interface Scenario {
-    /** The trials of its study, where it has one. Must not touch the nodes. */
-    readonly trials?: (nodes: readonly Node[]) => readonly TrialRecord[];
-  }
-}
-
 /** `sign` is -1 where the objective is maximised, since the study keeps values negated then. */
 export function readTrialRecords(
   nodes: readonly Node[],

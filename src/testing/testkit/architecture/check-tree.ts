@@ -8,7 +8,7 @@ import { checkPurity } from "./purity-rules.ts";
 import { checkRepeats } from "./repeat-rules.ts";
 import { checkShape } from "./shape-rules.ts";
 import { readSource, type SourceFile } from "./syntax.ts";
-import { checkTyping } from "./typing-rules.ts";
+import { checkScenarioContract, checkTyping } from "./typing-rules.ts";
 
 /** All violations, ordered by path and line. With `outside`, the files elsewhere that import from the tree, also unused exports. */
 export function checkTree(architecture: Architecture, sources: Sources, outside?: Sources): Violation[] {
@@ -20,6 +20,7 @@ export function checkTree(architecture: Architecture, sources: Sources, outside?
       ...checkImports(architecture, file),
       ...checkReexports(architecture, file),
       ...checkPurity(architecture, file),
+      ...checkScenarioContract(architecture, file),
       ...checkShape(file),
       ...checkLoading(file, sources.get(file.path) ?? ""),
       ...checkRepeats(file, sources.get(file.path) ?? ""),

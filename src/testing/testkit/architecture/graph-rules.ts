@@ -52,7 +52,7 @@ export function checkModuleCycles(architecture: Architecture, files: readonly So
 export function checkUnused(architecture: Architecture, files: readonly SourceFile[]): Violation[] {
   const present = new Set(files.map((file) => file.path));
   if (!architecture.entryPoints.every((path) => present.has(path))) return [];
-  const used = new Set<string>(architecture.entryPoints);
+  const used = new Set([...architecture.entryPoints, architecture.scenarioContract]);
   for (const file of files) {
     for (const target of targetsOf(file)) if (!isTest(file.path) || isTestkit(target)) used.add(target);
   }

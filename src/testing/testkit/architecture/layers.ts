@@ -33,6 +33,8 @@ export interface Architecture {
   readonly packages: Readonly<Record<string, readonly string[]>>;
   /** Files that are started by something other than an import. */
   readonly entryPoints: readonly string[];
+  /** The one file that may add members to `Scenario`. The compiler reads it without an import. */
+  readonly scenarioContract: string;
   /** Matches the names of declarations that are found by their name instead of an import. */
   readonly discoveredExports: RegExp;
   /** Names that stay exported although the product does not use them, by folder. */

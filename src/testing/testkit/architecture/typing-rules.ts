@@ -1,5 +1,6 @@
-/** The rule against the ways around the types of events and parameters, after which a rename would still compile. */
-import { isTest, isTestkit, type Violation } from "./layers.ts";
+/** The rules about types: events and parameters are used so that a rename does not compile, and one file extends `Scenario`. */
+import { resolveImport } from "../../../../tools/project.mjs";
+import { type Architecture, isTest, isTestkit, type Violation } from "./layers.ts";
 import { isNode, nameOf, type SourceFile, type SyntaxNode, walk } from "./syntax.ts";
 
 /** Labs are users' code, and have only the public API. */
@@ -18,6 +19,22 @@ export function checkTyping(file: SourceFile, text: string): Violation[] {
     if (message !== undefined) found.push({ rule: "untyped", path, line: file.lineAt(node.start), message });
   });
   return found;
+}
+
+/** The contract of a scenario can be read in two files only while no third one adds to it. */
+export function checkScenarioContract({ scenarioContract }: Architecture, file: SourceFile): Violation[] {
+  const { path, program } = file;
+  if (path === scenarioContract) return [];
+  const extendsScenario = ({ type, id }: SyntaxNode): boolean =>
+    type === "TSModuleDeclaration" &&
+    isNode(id) &&
+    resolveImport(path, String(id["value"])) === "src/beam/world/scenario.ts";
+  return (program["body"] as readonly SyntaxNode[]).filter(extendsScenario).map(({ start }) => ({
+    rule: "contract",
+    path,
+    line: file.lineAt(start),
+    message: `declare these members in ${scenarioContract}`,
+  }));
 }
 
 function complaintAbout(node: SyntaxNode, readsDeclaredEvents: boolean): string | undefined {
