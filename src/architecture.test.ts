@@ -6,7 +6,7 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { posix } from "node:path";
 import { describe, expect, it } from "vitest";
-import { pageFolders, topicFolders } from "../tools/generate/topic-folders.mjs";
+import { pageFolders, scenarioFolders } from "../tools/generate/scenario-folders.mjs";
 import { MANIFESTS } from "./catalog/generated/manifests.ts";
 import { checkTree, renderViolation } from "./testing/testkit/architecture/check-tree.ts";
 import { drawLayers, drawThreads, LAYER_ROWS, PROGRAMS } from "./testing/testkit/architecture/diagrams.ts";
@@ -27,9 +27,9 @@ const models = [...analysis, "lab model"];
 const courseModels = [...models, "questions", "course model"];
 const loaders = ["catalog", "worker", "node host", "api", "user code", "elixir loader", "elixir files"];
 const belowCli = [...courseModels, ...loaders, "course host"];
-/** A standalone scenario has the shape and the rules of a feature. */
-const topic = "scenarios/[^/]+";
-const page = `(dashboard/pages/[^/]+|${topic}/page)`;
+/** Platform features and standalone scenarios have the same shape and rules. */
+const scenario = "scenarios/[^/]+";
+const page = `(dashboard/pages/[^/]+|${scenario}/page)`;
 /** The agent and the processes of tuning run only in the platform, and it only with them. */
 const runningPlatform = "(platform/|agents/(?!core/)|tuning/processes/)";
 const screen = [
@@ -42,7 +42,7 @@ const screen = [
   "zustand",
 ];
 
-const pageView = [...models, "feature", "catalog", "worker", "shared view"];
+const pageView = [...models, "scenario", "catalog", "worker", "shared view"];
 const pageUi = [...pageView, "dashboard", "storage", "elixir files"];
 
 const editor = [
@@ -180,22 +180,22 @@ const architecture: Architecture = {
       [...courseModels, "catalog", "worker", "course host", "dashboard", "class", "elixir files", "storage"],
       pagePackages,
     ),
-    "feature ui": layer(
-      `${topic}/ui/`,
-      [...models, "feature", "feature view", "worker", "dashboard", "storage", "elixir files"],
+    "scenario ui": layer(
+      `${scenario}/ui/`,
+      [...models, "scenario", "scenario view", "worker", "dashboard", "storage", "elixir files"],
       screen,
     ),
-    "feature view": layer(`${topic}/view/`, [...models, "feature", "worker"], []),
-    "feature commands": layer(
-      `${topic}/commands/`,
-      [...analysis, "feature", "worker", "node host"],
+    "scenario view": layer(`${scenario}/view/`, [...models, "scenario", "worker"], []),
+    "scenario commands": layer(
+      `${scenario}/commands/`,
+      [...analysis, "scenario", "worker", "node host"],
       ["node:*"],
     ),
     // Nothing but tests may import a solution, so none reaches the page or the package.
-    "lab solution": layer(`${topic}/labs/[^/]+/solutions/`, [], ["mabeam-live"]),
+    "lab solution": layer(`${scenario}/labs/[^/]+/solutions/`, [], ["mabeam-live"]),
     // These are read as text, and the loader of users' code keeps them deterministic.
-    lab: layer(`${topic}/labs/`, [], ["mabeam-live"]),
-    feature: layer(`${topic}/(?!page/)`, courseModels),
+    lab: layer(`${scenario}/labs/`, [], ["mabeam-live"]),
+    scenario: layer(`${scenario}/(?!page/)`, courseModels),
     cli: {
       ...layer(
         "cli/",
@@ -206,14 +206,14 @@ const architecture: Architecture = {
     },
     // The page must not reach the command line through the catalog.
     "command catalog": {
-      ...layer("catalog/(generated/commands|simulator-tools)\\.ts", ["feature commands", "node host"], []),
+      ...layer("catalog/(generated/commands|simulator-tools)\\.ts", ["scenario commands", "node host"], []),
       lazyImports: ["testing commands"],
     },
     catalog: layer(
       "catalog/",
       [
         ...courseModels,
-        ...["feature", "feature view", "feature ui", "lab", "chapter", "worker", "dashboard", "course"],
+        ...["scenario", "scenario view", "scenario ui", "lab", "chapter", "worker", "dashboard", "course"],
         ...["page manifest", "page view", "page ui", "shared view"],
       ],
       [],
@@ -228,7 +228,7 @@ const architecture: Architecture = {
       "mabeam/(agents/core|tuning/[^/]+)",
       "(ml|foundation|mabeam)/[^/]+",
       "dashboard/pages/(?!shared/)[^/]+",
-      topic,
+      scenario,
     ].join("|")})/`,
   ),
   moduleParts: {
@@ -238,7 +238,9 @@ const architecture: Architecture = {
       /^src\/foundation\/registry\/backends\/(legacy|optimised|partitioned)-/,
   },
   catalog: /^src\/catalog\//,
-  packages: Object.fromEntries(MANIFESTS.map(({ id, npm = [] }) => [`src/${topicFolders().get(id)}/`, npm])),
+  packages: Object.fromEntries(
+    MANIFESTS.map(({ id, npm = [] }) => [`src/${scenarioFolders().get(id)}/`, npm]),
+  ),
   entryPoints: [
     "src/dashboard/shell/app/main.tsx",
     "src/course/class/phone/main.ts",
@@ -525,7 +527,7 @@ describe("the checker", () => {
     expect(violationsWith({ ...extra, [path]: `// Seeded.\n${code}` })).toEqual([`${rule} ${path}`]);
   });
 
-  it("allows a package in the feature that declares it, and in no other", () => {
+  it("allows a package in the folder that declares it, and in no other", () => {
     const code = `// Bids.\nimport "lodash";`;
     const sources = new Map(["market", "serving"].map((id) => [`src/scenarios/${id}/bids.ts`, code]));
     const found = checkTree({ ...architecture, packages: { "src/scenarios/market/": ["lodash"] } }, sources);

@@ -2,7 +2,7 @@
 
 import { expect, type Page } from "playwright/test";
 import { GALLERY, scenariosOf } from "../../src/catalog/gallery.ts";
-import { choose } from "../../tools/generate/topics.mjs";
+import { choose } from "../../tools/generate/open-scenario.mjs";
 import { expectWholeLabels, listLabelFaults } from "../helpers/labels.ts";
 import { goTo, openPage, waitForRun } from "../helpers/page.ts";
 import { test } from "../helpers/test.ts";

@@ -60,7 +60,7 @@ test("where the browser remembers a failed import, Try again reloads with the ru
 test("a link whose scenario the worker cannot fetch is kept, and opens at the next try", {
   tag: "@gate",
 }, async ({ page, context }) => {
-  await context.route("**/feature.backpressure.*", (route) => route.abort());
+  await context.route("**/scenario.backpressure.*", (route) => route.abort());
   await page.goto("./#/run/bottleneck?v=8&seed=7&t=1&do=0.5:kill:n1");
   await expect(page.getByRole("log", { name: "Notices" })).toContainText("This run could not be loaded");
   await context.unrouteAll();

@@ -29,7 +29,9 @@ test("a switch brings a feature's code, page and parameters, and takes them away
   tag: "@gate",
 }, async ({ page }) => {
   const fetched = new Set<string>();
-  page.on("request", (request) => fetched.add(/\/feature\.([^.]+)\./.exec(request.url())?.[1] ?? "platform"));
+  page.on("request", (request) =>
+    fetched.add(/\/scenario\.([^.]+)\./.exec(request.url())?.[1] ?? "platform"),
+  );
   await openPaused(page, `#/run/platform?set=${SMALL}&t=1`);
   expect([...fetched]).toEqual(["platform"]);
   await toggleFeatures(page, /^Federated/);

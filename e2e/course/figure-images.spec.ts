@@ -6,7 +6,7 @@ import { expect, type Locator, type Page } from "playwright/test";
 import { SCENARIO_OUTLINES } from "../../src/catalog/outlines.ts";
 import { SANS } from "../../src/dashboard/parts/figure-export/plain-svg.ts";
 import { firstPageOf } from "../../src/dashboard/state/navigation/index.ts";
-import { choose, primaryButton } from "../../tools/generate/topics.mjs";
+import { choose, primaryButton } from "../../tools/generate/open-scenario.mjs";
 import { svgRenderers } from "../../tools/programs/svg-renderers.mjs";
 import { axeFindings } from "../helpers/axe.ts";
 import { expectIdle } from "../helpers/idle.ts";

@@ -5,7 +5,7 @@ import { strFromU8, unzipSync } from "fflate";
 import { ALL_FORMATS, BufferSource, Input } from "mediabunny";
 import { type Download, expect, type Page } from "playwright/test";
 import { LICENCES } from "../../src/dashboard/shell/licences.ts";
-import { choose } from "../../tools/generate/topics.mjs";
+import { choose } from "../../tools/generate/open-scenario.mjs";
 import { axeFindings } from "../helpers/axe.ts";
 import { chooseFromMenu } from "../helpers/menus.ts";
 import { inPage, readRun } from "../helpers/page.ts";

@@ -1,7 +1,7 @@
 /** Tries an entry of the gallery as a new visitor does, and measures its text. `npm run bench -- gallery-trial` uses it too. */
 
 import type { Page } from "playwright/test";
-import { choose, primaryButton } from "../../tools/generate/topics.mjs";
+import { choose, primaryButton } from "../../tools/generate/open-scenario.mjs";
 import { waitForRun } from "./page.ts";
 import { advance } from "./virtual-time.ts";
 

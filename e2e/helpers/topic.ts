@@ -1,7 +1,7 @@
-/** Every topic opens on its outcome, one primary button and a picture, on the first screen of a laptop and of a phone. */
+/** Every scenario opens on its outcome, one primary button and a picture, on the first screen of a laptop and of a phone. */
 
 import { expect, type Page } from "playwright/test";
-import { choose, primaryButton } from "../../tools/generate/topics.mjs";
+import { choose, primaryButton } from "../../tools/generate/open-scenario.mjs";
 import { axeFindings } from "./axe.ts";
 import { expectIdle } from "./idle.ts";
 import { waitForRun } from "./page.ts";
@@ -22,7 +22,7 @@ async function expectFirstScreen(page: Page): Promise<void> {
 }
 
 /**
- * Opens a topic with the gallery's preset, presses its primary button, and checks the first screen. The run is left paused
+ * Opens a scenario with the gallery's preset, presses its primary button, and checks the first screen. The run is left paused
  * where a visitor would be 5 s after the press.
  */
 export async function tryTopic(page: Page, id: string): Promise<void> {

@@ -1,7 +1,7 @@
-// What all topics share: the question, the first screen, phones and presentation mode; and the menus in a low window.
+// What all scenarios share: the question, the first screen, phones and presentation mode; and the menus in a low window.
 
 import { expect, type Locator, type Page } from "playwright/test";
-import { choose, primaryButton } from "../../tools/generate/topics.mjs";
+import { choose, primaryButton } from "../../tools/generate/open-scenario.mjs";
 import { axeFindings } from "../helpers/axe.ts";
 import { chooseFromMenu } from "../helpers/menus.ts";
 import { readRun } from "../helpers/page.ts";

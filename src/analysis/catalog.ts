@@ -1,4 +1,4 @@
-/** The contract between a feature and the catalog: what is known of a feature before its code is loaded. */
+/** The contract between a scenario folder and the catalog: what is known of the folder before its code is loaded. */
 
 import { ensure } from "#beam/base/index.ts";
 import type { Parameters } from "#beam/world/scenario.ts";
@@ -36,7 +36,7 @@ type GalleryPlace =
 export type ScenarioEntry = ListedScenario & GalleryPlace;
 
 export interface ListedScenario extends ScenarioSummary {
-  /** Menus are sorted by it, across all features. The lowest is the default scenario. */
+  /** Menus are sorted by it, across all scenario folders. The lowest is the default scenario. */
   readonly position: number;
   /** What it has for pages to show, besides what its manifest provides. A preset provides "platform". */
   readonly provides?: readonly string[];
@@ -46,12 +46,12 @@ export interface ListedScenario extends ScenarioSummary {
   readonly mainParameters?: readonly string[];
 }
 
-/** One of the ten standard pages, a tab of one, or the page that a feature adds. */
+/** One of the ten standard pages, a tab of one, or the page that a scenario folder adds. */
 export interface PageEntry {
   /** Also the name of its view, and the value of `lens` in a link. */
   readonly id: string;
   readonly title: string;
-  /** It is listed in every run that provides all of these. Without it, a feature's page needs the id of its manifest. */
+  /** It is listed in every run that provides all of these. Without it, a scenario folder's page needs the id of its manifest. */
   readonly needs?: readonly string[];
   /** One line, shown in the help and as a tooltip. */
   readonly hint: string;
@@ -59,7 +59,7 @@ export interface PageEntry {
   readonly keywords?: readonly string[];
   /** The key that opens it. */
   readonly key?: string;
-  /** SVG path of a 20 × 20 outline, for the page that a feature adds. */
+  /** SVG path of a 20 × 20 outline, for the page that a scenario folder adds. */
   readonly icon?: string;
   /** The title of the page that has it as a tab, such as "Telemetry". Without it, it is a page of its own. */
   readonly page?: string;
@@ -78,8 +78,8 @@ export interface PageEntry {
 }
 
 /** Plain data only: the catalog loads every manifest, and the first load holds their outlines. */
-export interface FeatureManifest {
-  /** The name of the feature's folder. */
+export interface FolderManifest {
+  /** The name of the folder. */
   readonly id: string;
   readonly title: string;
   readonly scenarios: readonly ScenarioEntry[];
@@ -98,7 +98,7 @@ export interface FeatureManifest {
 }
 
 /** The manifest's entry for a scenario, to spread into its definition. */
-export function summaryIn<M extends FeatureManifest>(
+export function summaryIn<M extends FolderManifest>(
   manifest: M,
   id: M["scenarios"][number]["id"],
 ): ScenarioSummary {

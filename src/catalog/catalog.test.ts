@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { topicFolders } from "../../tools/generate/topic-folders.mjs";
+import { scenarioFolders } from "../../tools/generate/scenario-folders.mjs";
 import { MANIFESTS } from "./generated/manifests.ts";
 import { SCENARIO_LISTS } from "./generated/scenarios.ts";
 import { loadScenario } from "./load-scenario.ts";
@@ -7,7 +7,7 @@ import { findScenario } from "./scenarios.ts";
 import { SUMMARIES } from "./summaries.ts";
 
 it("every feature has a manifest of plain data, named like its folder", () => {
-  expect(MANIFESTS.map(({ id }) => id)).toEqual([...topicFolders().keys()]);
+  expect(MANIFESTS.map(({ id }) => id)).toEqual([...scenarioFolders().keys()]);
   expect(JSON.parse(JSON.stringify(MANIFESTS))).toEqual(MANIFESTS);
 });
 

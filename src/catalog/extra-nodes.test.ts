@@ -3,7 +3,7 @@
 import { expect, test } from "vitest";
 import { playFeatures, SMALL_SERVICE } from "#testing/testkit/sim/run-with-features.ts";
 import { listExtenders } from "./folders.ts";
-import { FEATURE_VIEWS } from "./generated/views.ts";
+import { FOLDER_VIEWS } from "./generated/views.ts";
 import { FEATURE_SUMMARIES } from "./summaries.ts";
 
 test("no page takes an extra node for a member that is in trouble", async () => {
@@ -19,7 +19,7 @@ test("no page takes an extra node for a member that is in trouble", async () => 
   const ofPlatform = ["overview", "agents", "team", "tuning", "data", "services", "alerts"];
   const loaders = listExtenders({ scenario: "platform", features: run.world.scenario.features }).flatMap(
     (folder) =>
-      Object.entries(FEATURE_VIEWS[folder]?.views ?? {}).filter(
+      Object.entries(FOLDER_VIEWS[folder]?.views ?? {}).filter(
         ([name]) => !folder.startsWith("pages/") || ofPlatform.includes(name),
       ),
   );

@@ -36,7 +36,7 @@ export function findCatalogId({ scenario, parameters }: RunOutline): string | un
 }
 
 /** The folder that has this scenario. */
-export function featureOf(scenario: string | undefined): string | undefined {
+export function folderOf(scenario: string | undefined): string | undefined {
   return SCENARIO_FOLDERS.get(scenario ?? "");
 }
 
@@ -44,9 +44,7 @@ export function featureOf(scenario: string | undefined): string | undefined {
 export function foldersOf(run: RunOutline): readonly string[] {
   const builtIn = run.features?.filter(({ isOwn }) => !isOwn);
   const ofPlatform = builtIn && ["platform", ...builtIn.map(({ id }) => PLATFORM_FEATURE_FOLDERS.get(id))];
-  return [...new Set([...(ofPlatform ?? []), featureOf(findCatalogId(run))])].filter(
-    (id) => id !== undefined,
-  );
+  return [...new Set([...(ofPlatform ?? []), folderOf(findCatalogId(run))])].filter((id) => id !== undefined);
 }
 
 /** The folders whose extensions apply to a run, innermost first. Those of the pages apply to every run of the platform. */

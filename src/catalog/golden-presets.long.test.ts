@@ -6,8 +6,8 @@ import { Run } from "#analysis/run/run.ts";
 import { goldenTrace } from "#testing/testkit/sim/golden-trace.ts";
 import { optionsFor } from "#testing/testkit/sim/open-run.ts";
 import { SCENARIO_IDS } from "#testing/testkit/sim/under-test.ts";
-import { topicFolders } from "../../tools/generate/topic-folders.mjs";
-import { featureOf } from "./folders.ts";
+import { scenarioFolders } from "../../tools/generate/scenario-folders.mjs";
+import { folderOf } from "./folders.ts";
 import { SUMMARIES } from "./summaries.ts";
 
 const PRESETS = SUMMARIES.filter(({ id, preset }) => preset !== undefined && SCENARIO_IDS.includes(id));
@@ -17,6 +17,6 @@ test.each(PRESETS)("golden trace of the preset of $id", async ({ id, preset }) =
   const trace = goldenTrace(run, "the gallery's preset", 6);
   expect(run.checks.firstViolation).toBeUndefined();
   await expect(trace).toMatchFileSnapshot(
-    `../${topicFolders().get(featureOf(id))}/scenarios/${id}.preset.trace.txt`,
+    `../${scenarioFolders().get(folderOf(id))}/scenarios/${id}.preset.trace.txt`,
   );
 });

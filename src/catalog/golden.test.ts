@@ -5,11 +5,11 @@ import { expect, test } from "vitest";
 import { goldenTrace } from "#testing/testkit/sim/golden-trace.ts";
 import { openRun } from "#testing/testkit/sim/open-run.ts";
 import { SCENARIO_IDS } from "#testing/testkit/sim/under-test.ts";
-import { topicFolders } from "../../tools/generate/topic-folders.mjs";
-import { featureOf } from "./folders.ts";
+import { scenarioFolders } from "../../tools/generate/scenario-folders.mjs";
+import { folderOf } from "./folders.ts";
 
 test.each(SCENARIO_IDS)("golden trace of %s, seed 42", async (id) => {
   await expect(goldenTrace(openRun(id, 42), "campaign parameters", 8)).toMatchFileSnapshot(
-    `../${topicFolders().get(featureOf(id))}/scenarios/${id}.trace.txt`,
+    `../${scenarioFolders().get(folderOf(id))}/scenarios/${id}.trace.txt`,
   );
 });

@@ -1,10 +1,10 @@
-/** Loads a scenario's code on demand: only the feature that it belongs to is fetched. */
+/** Loads a scenario's code on demand: only the folder that it belongs to is fetched. */
 
 import { err, ok, type Result } from "#beam/base/index.ts";
 import type { Parameters, Scenario } from "#beam/world/scenario.ts";
 import type { PlatformParameters } from "#mabeam/platform/index.ts";
 import { loadCode } from "#worker/load-code.ts";
-import { featureOf } from "./folders.ts";
+import { folderOf } from "./folders.ts";
 import { SCENARIO_FOLDERS } from "./generated/folders.ts";
 import { SCENARIO_LOADERS } from "./generated/scenario-loaders.ts";
 
@@ -25,7 +25,7 @@ export async function loadScenario(id: string, parameters: Parameters = {}): Pro
     (await loadCode(() => import("#worker/table-reader.ts"))).installTableReader();
   const scenario =
     providedScenario(id) ??
-    (await loadCode(async () => SCENARIO_LOADERS[featureOf(id) ?? ""]?.()))?.find((known) => known.id === id);
+    (await loadCode(async () => SCENARIO_LOADERS[folderOf(id) ?? ""]?.()))?.find((known) => known.id === id);
   if (scenario === undefined) return err(noSuchScenario(id));
   return loadFeaturesOf(scenario, parameters);
 }

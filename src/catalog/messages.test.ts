@@ -10,7 +10,7 @@ import { isNarrated, tellEvent } from "#analysis/narration/narrate.ts";
 import type { DomainEvent } from "#beam/world/domain-log.ts";
 import type { Messages } from "#beam/world/messages.ts";
 import type { Catalogue } from "#foundation/telemetry/index.ts";
-import { topicFolders } from "../../tools/generate/topic-folders.mjs";
+import { scenarioFolders } from "../../tools/generate/scenario-folders.mjs";
 import { PLATFORM_FEATURES } from "./generated/features.ts";
 import { MANIFESTS } from "./generated/manifests.ts";
 import { SCENARIO_LOADERS } from "./generated/scenario-loaders.ts";
@@ -48,7 +48,7 @@ const features = await Promise.all(
         ...scenarios.map((one) => one.messages?.en),
       ),
     };
-    return { id, messages, events: await declaredIn(`src/${topicFolders().get(id)}`) };
+    return { id, messages, events: await declaredIn(`src/${scenarioFolders().get(id)}`) };
   }),
 );
 const declared: Catalogue = Object.assign({}, platform, ...features.map(({ events }) => events));

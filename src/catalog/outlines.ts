@@ -3,7 +3,7 @@
  * descriptions and search terms are fetched with the menus. It may therefore export plain data only.
  */
 
-import type { FeatureManifest, ListedScenario, PageEntry } from "#analysis/catalog.ts";
+import type { FolderManifest, ListedScenario, PageEntry } from "#analysis/catalog.ts";
 import { MANIFESTS } from "./generated/manifests.ts";
 import { PAGE_MANIFESTS } from "./generated/page-manifests.ts";
 import { SUMMARIES } from "./summaries.ts";
@@ -30,11 +30,11 @@ export const SCENARIO_OUTLINES: readonly ScenarioOutline[] = SUMMARIES.map(
   }),
 );
 
-export const FEATURE_OUTLINES: readonly Required<Pick<FeatureManifest, "id" | "provides">>[] = MANIFESTS.map(
+export const FEATURE_OUTLINES: readonly Required<Pick<FolderManifest, "id" | "provides">>[] = MANIFESTS.map(
   ({ id, provides = [] }) => ({ id, provides }),
 );
 
-/** The dashboard's own pages, and then those that features add. */
+/** The dashboard's own pages, and then those that scenario folders add. */
 export const PAGE_OUTLINES: readonly PageEntry[] = [
   ...PAGE_MANIFESTS.flat(),
   ...MANIFESTS.flatMap(({ id, pages = [] }) => pages.map((page) => ({ needs: [id], ...page }))),

@@ -1,4 +1,4 @@
-/** The seeded bugs of all features. */
+/** The seeded bugs of all scenario folders. */
 
 import type { SeededBug } from "#analysis/seeded-bug.ts";
 import { err, nearestName, ok, type Result } from "#beam/base/index.ts";

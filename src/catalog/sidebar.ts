@@ -1,4 +1,4 @@
-/** The standard entries of the sidebar. A feature's own page follows them. */
+/** The standard entries of the sidebar. A scenario folder's own page follows them. */
 
 /** Their titles and icons, in the order of every scenario. Cluster is listed only in a run without agents. */
 export const STANDARD_PAGES: ReadonlyMap<string, string> = new Map([

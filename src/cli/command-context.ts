@@ -1,9 +1,9 @@
 /** What the command line provides to the subcommands of features and scenarios. */
 
 import type { JobOutcome } from "#analysis/experiments/order.ts";
-import type { CommandContext, JobBatch } from "#api/node/feature-command.ts";
+import type { CommandContext, JobBatch } from "#api/node/folder-command.ts";
 import type { NatsServer } from "#api/node/nats-options.ts";
-import { loadFeatureFormat } from "#catalog/load-format.ts";
+import { loadFolderFormat } from "#catalog/load-format.ts";
 import { findScenario } from "#catalog/scenarios.ts";
 import { createExperimentPool } from "#worker/experiment-pool.ts";
 import { startExperimentThread } from "./experiments/threads.ts";
@@ -22,7 +22,7 @@ export const COMMAND_CONTEXT: CommandContext = {
   runPlan,
   notesOf,
   reportFailure,
-  loadFeatureFormat,
+  loadFolderFormat,
   runJobs: (batch, where) =>
     typeof where === "number" ? runOnThreads(batch, where) : runOnServer(batch, where),
 };

@@ -22,7 +22,7 @@ import {
 } from "#api/node/subcommand.ts";
 import { err, type Result } from "#beam/base/index.ts";
 import { ALL_FORMATS } from "#catalog/export-formats.ts";
-import { loadFeatureFormat } from "#catalog/load-format.ts";
+import { loadFolderFormat } from "#catalog/load-format.ts";
 import { exportOf } from "#worker/run-export.ts";
 import { INCLUDE_PRIVATE, noteExportLeavesOut } from "./private-files.ts";
 import { notesOf, openPlan, planOf, planOptions, runPlan } from "./run-plan.ts";
@@ -69,17 +69,17 @@ export const exportCommand: CommandBody = {
     if (!plan.ok) return fail(plan.error);
     const fromUs = traceStartOf(values, format, plan.value.untilUs);
     if (!fromUs.ok) return fail(fromUs.error);
-    const ofFeature = await loadFeatureFormat(id);
+    const ofFolder = await loadFolderFormat(id);
     const run = openPlan(plan.value, {
       checks: true,
       ...(format.holds && { archive: new RunArchive(format, fromUs.value) }),
     });
-    const problem = (isModelFormat(id) ? whyNoModel : ofFeature?.whyUnavailable)?.(run.world.scenario);
+    const problem = (isModelFormat(id) ? whyNoModel : ofFolder?.whyUnavailable)?.(run.world.scenario);
     if (problem !== undefined) return fail(problem);
     const includesPrivate = parsed.value.flags.has(INCLUDE_PRIVATE);
     const deliver = isFolderWanted
       ? prepareFolder(run, out)
-      : prepareFile(run, ofFeature ?? format, out, includesPrivate);
+      : prepareFile(run, ofFolder ?? format, out, includesPrivate);
     runPlan(run, plan.value);
     for (const text of notesOf(plan.value, outcomesOf(run), run)) note(text);
     if (!includesPrivate) noteExportLeavesOut(run.world, id);

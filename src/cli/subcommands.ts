@@ -1,6 +1,6 @@
 /** The subcommands, in the order of the overview. Listing them loads none of their code. */
 
-import type { FeatureCommand } from "#api/node/feature-command.ts";
+import type { FolderCommand } from "#api/node/folder-command.ts";
 import type { Subcommand } from "#api/node/subcommand.ts";
 import { COMMAND_LISTS } from "#catalog/generated/commands.ts";
 import { SIMULATOR_TOOLS } from "#catalog/simulator-tools.ts";
@@ -97,7 +97,7 @@ const FURTHER: readonly Subcommand[] = [
   },
 ];
 
-function withContext({ name, summary, load }: FeatureCommand): Subcommand {
+function withContext({ name, summary, load }: FolderCommand): Subcommand {
   return {
     name,
     summary,

@@ -27,7 +27,7 @@ export interface PageProps<V extends ViewName> {
   readonly theme: "light" | "dark";
 }
 
-/** What a feature's extension of a page gets: the page's props, and the page itself to wrap or replace. */
+/** What a scenario folder's extension of a page gets: the page's props, and the page itself to wrap or replace. */
 export interface ExtensionProps<V extends ViewName> extends PageProps<V> {
   readonly Base: ComponentType<PageProps<V>>;
 }
@@ -50,15 +50,15 @@ export type PageLoaders = {
   >;
 };
 
-/** What a feature's or a page's `ui/index.ts` exports. It is part of the first load, so it holds only loaders. */
-export interface FeaturePages {
+/** What a scenario folder's or a page's `ui/index.ts` exports. It is part of the first load, so it holds only loaders. */
+export interface FolderPages {
   /** The pages that its manifest declares. */
   readonly pages?: PageLoaders;
   /** What the top bar's “3-minute demo” shows. One folder provides it. */
   readonly demo?: () => Promise<{ readonly Demo: ComponentType }>;
-  /** Its extensions apply also to runs without the feature. */
+  /** Its extensions apply also to runs that do not use this folder. */
   readonly extendsEveryRun?: boolean;
-  /** Wrappers for other features' pages. They apply in this feature's scenarios and wherever its platform feature is on. */
+  /** Wrappers for other folders' pages. They apply in this folder's scenarios and wherever its platform feature is on. */
   readonly extensions?: {
     readonly [V in ViewName]?: () => Promise<
       WithTopic<V> & { readonly Extension: ComponentType<ExtensionProps<V>> }

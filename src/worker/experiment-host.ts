@@ -19,7 +19,7 @@ export interface Progress {
   /** How much of the order is done, 0 to 1. */
   readonly share: number;
   readonly events: number;
-  /** What a feature's job is doing. */
+  /** What a scenario folder's job is doing. */
   readonly text?: string;
 }
 
@@ -75,7 +75,7 @@ async function compute(
   if (!scenario.ok) return scenario;
   if (order.kind === "job") {
     const resources = await resourcesOf(resourceNamesOf(scenario.value, order.parameters ?? {}));
-    return runFeatureJob(order, scenario.value, resources, options);
+    return runFolderJob(order, scenario.value, resources, options);
   }
   const resources = await resourcesOf(resourceNamesOf(scenario.value, order.parameters));
   const unknown = bugProblem(order.defects);
@@ -95,7 +95,7 @@ function whyNotOpenable(scenario: Scenario, given: Parameters, resources: Resour
   return parameters.ok ? scenario.checkFiles?.(parameters.value, resources) : parameters.error;
 }
 
-async function runFeatureJob(
+async function runFolderJob(
   { feature, job }: JobOrder,
   scenario: Scenario,
   resources: Resources,

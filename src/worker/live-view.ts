@@ -68,10 +68,10 @@ export type ViewExtension<V extends ViewName> = (
 
 export type ViewLoaders = { readonly [V in ViewName]?: () => Promise<() => LiveView<V>> };
 
-/** What a feature's or a page's `view/index.ts` exports. It is part of the first load, so it holds only loaders. */
-export interface FeatureViews {
+/** What a scenario folder's or a page's `view/index.ts` exports. It is part of the first load, so it holds only loaders. */
+export interface FolderViews {
   readonly views?: ViewLoaders;
-  /** Applied in the feature's own scenarios and wherever its platform feature is on, in the order of `listExtenders`. A page's apply on the platform. */
+  /** Applied in the folder's own scenarios and wherever its platform feature is on, in the order of `listExtenders`. A page's apply on the platform. */
   readonly extensions?: { readonly [V in ViewName]?: () => Promise<() => ViewExtension<V>> };
   /** Its rows on the platform's Telemetry page. */
   readonly telemetry?: () => Promise<DeclareTelemetry>;

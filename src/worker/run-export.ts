@@ -8,7 +8,7 @@ import { exportMlflow, exportOnnx } from "#analysis/exports/model-exports.ts";
 import { needsArchive, RunArchive } from "#analysis/exports/run-archive.ts";
 import { Run } from "#analysis/run/run.ts";
 import { err, ok, type Result } from "#beam/base/index.ts";
-import { loadFeatureFormat } from "#catalog/load-format.ts";
+import { loadFolderFormat } from "#catalog/load-format.ts";
 import type { ExportFile, Reply } from "./protocol.ts";
 
 /** A zip stores local time. A fixed one gives the same bytes at any time and in any zone. */
@@ -18,16 +18,16 @@ const MODIFIED = "2020-01-01T00:00:00";
 const SLICE_MS = 50;
 const SLICE_EVENTS = 500;
 
-/** Fetches the writer first, if the format is a feature's. A run that has dropped a part of what the format holds is replayed. */
+/** Fetches the writer first, if the format is a scenario folder's. A run that has dropped a part of what the format holds is replayed. */
 export async function loadExporter(
   id: string,
   includesPrivate: boolean,
 ): Promise<(run: Run) => Promise<Reply<ExportFile>>> {
-  const ofFeature = await loadFeatureFormat(id);
-  const facts: FormatFacts | undefined = ofFeature ?? EXPORT_FORMATS.find((one) => one.id === id);
+  const ofFolder = await loadFolderFormat(id);
+  const facts: FormatFacts | undefined = ofFolder ?? EXPORT_FORMATS.find((one) => one.id === id);
   return async (run) => {
     const whole = facts && needsArchive(run, facts) ? await replayWithArchive(run, facts) : ok(run);
-    return whole.ok ? exportOf(whole.value, ofFeature ?? id, includesPrivate) : whole;
+    return whole.ok ? exportOf(whole.value, ofFolder ?? id, includesPrivate) : whole;
   };
 }
 

@@ -17,7 +17,7 @@ const stampFile = join(dist, ".vite", "fingerprint");
 const sources = [
   ...["index.html", "src", "public", "vite.config.ts", "package.json", "package-lock.json"],
   ...["examples", "tools/build", "tools/first-screen", "tools/course-pages", "tools/project.mjs"],
-  ...["tools/generate/chapters.mjs", "tools/generate/topic-folders.mjs"],
+  ...["tools/generate/chapters.mjs", "tools/generate/scenario-folders.mjs"],
   ...["tools/manual", "docs", "README.md", "CHANGELOG.md", "CONTRIBUTING.md"],
   ...["tools/README.md", "tools/test/README.md"],
 ];

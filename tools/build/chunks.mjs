@@ -1,13 +1,13 @@
 // How the built page is split into files.
 //
 // Every file costs a request, and many small files compress worse than one, so code that is wanted at the same moment
-// is grouped, above all that of the landing page (e2e/app/start-up.spec.ts limits its downloads). Other features are left
+// is grouped, above all that of the landing page (e2e/app/start-up.spec.ts limits its downloads). Other scenarios are left
 // to the bundler, which splits them at their dynamic imports.
 //
 // Invariant: the first group that matches takes a module, with all of its imports that no earlier group has taken.
 // Patterns are matched against paths from the top folder.
 
-import { topicOf } from "../generate/topic-folders.mjs";
+import { scenarioFolderOf } from "../generate/scenario-folders.mjs";
 import { projectPath } from "../project.mjs";
 
 /** @typedef {{ name: string, test?: RegExp, tags?: "$initial"[] }} Group */
@@ -43,7 +43,7 @@ export const workerChunks = [
       /^src\/catalog\/load-features\.|^node_modules\/valibot\//,
     ),
   },
-  // The shared services, and the small modules that the landing run shares with other features.
+  // The shared services, and the small modules that the landing run shares with other scenarios.
   {
     name: "services",
     test: anyOf(
@@ -80,8 +80,8 @@ export const workerStartFiles = {
   /** Requested before the first picture, to keep the connection busy. */
   first: ["engine"],
   everyRun: ["runtime"],
-  defaultScenario: ["services", "platform", "feature.platform.run"],
-  landing: ["feature.serving.landing"],
+  defaultScenario: ["services", "platform", "scenario.platform.run"],
+  landing: ["scenario.serving.landing"],
   /** Of the default scenario. It comes after all code, which is compiled while it arrives. */
   data: ["digits"],
 };
@@ -161,8 +161,8 @@ export const optionalParts = [
 ];
 
 /**
- * The file name of a chunk. One of an optional part is named after it. So is one that holds code of exactly one feature, so
- * that a list of requests shows which features were loaded.
+ * The file name of a chunk. One of an optional part is named after it. So is one that holds code of exactly one scenario
+ * folder, so that a list of requests shows which folders were loaded.
  *
  * @param {{ moduleIds: readonly string[] }} chunk
  * @returns {string}
@@ -171,8 +171,8 @@ export function chunkFileName({ moduleIds }) {
   const paths = moduleIds.map((id) => projectPath(id));
   const part = optionalParts.find(({ test }) => paths.some((path) => test?.test(path)));
   if (part !== undefined) return `assets/optional.${part.id}.[name]-[hash].js`;
-  const features = new Set(paths.flatMap((path) => topicOf(path) ?? []));
-  return features.size === 1
-    ? `assets/feature.${[...features][0]}.[name]-[hash].js`
+  const folders = new Set(paths.flatMap((path) => scenarioFolderOf(path) ?? []));
+  return folders.size === 1
+    ? `assets/scenario.${[...folders][0]}.[name]-[hash].js`
     : "assets/[name]-[hash].js";
 }

@@ -3,7 +3,7 @@
 import { readFileSync } from "node:fs";
 import { createRequire, isBuiltin } from "node:module";
 import { dirname, join } from "node:path";
-import { topicOf } from "../generate/topic-folders.mjs";
+import { scenarioFolderOf } from "../generate/scenario-folders.mjs";
 import { belowRoot, projectPath, root, tsconfig } from "../project.mjs";
 import { assembled } from "./assembly-plugin.mjs";
 import { apiDeclarations } from "./declarations.mjs";
@@ -29,7 +29,7 @@ export function virtualModule(id, generate) {
 /** By file, the list of loaders that it exports. */
 const builtInLoaders = new Map([["src/catalog/generated/scenario-loaders.ts", "SCENARIO_LOADERS"]]);
 
-/** Features whose views show only their own scenarios, on which no user's file can build. */
+/** Folders whose views show only their own scenarios, on which no user's file can build. */
 const viewsOfBuiltInScenarios = [
   "alerts",
   "auctions",
@@ -50,7 +50,7 @@ const viewsOfBuiltInScenarios = [
   "supervision",
 ];
 
-/** The loaders of more such views, in features that also have views for any scenario. */
+/** The loaders of more such views, in folders that also have views for any scenario. */
 const loadersOfBuiltInViews =
   /^.*import\("\.\/(fencing|failover|client-history|raft|protocol)-view\.ts"\).*$/gm;
 
@@ -63,7 +63,7 @@ const withoutBuiltInScenarios = {
   name: "without-built-in-scenarios",
   load(id) {
     const path = projectPath(id);
-    if (path.endsWith("/view/index.ts") && viewsOfBuiltInScenarios.includes(topicOf(path) ?? ""))
+    if (path.endsWith("/view/index.ts") && viewsOfBuiltInScenarios.includes(scenarioFolderOf(path) ?? ""))
       return "export const VIEWS = {};";
     if (path.endsWith("/view/index.ts")) return readFileSync(id, "utf8").replace(loadersOfBuiltInViews, "");
     // The roadmap's jobs always run the built-in platform, and so in ordinary workers.

@@ -7,7 +7,7 @@ import { dist, ensureBuilt } from "../build/build.mjs";
 import { ensureInstalled } from "../install.mjs";
 import { root } from "../project.mjs";
 import { serve } from "../static-server.mjs";
-import { openGallery } from "./topics.mjs";
+import { openGallery } from "./open-scenario.mjs";
 
 /**
  * Each scene is filmed until its text, if it has one, is on the page, for at least `frames` shots, and then thinned to that number.

@@ -4,13 +4,13 @@
  * @typedef {object} CatalogList
  * @property {string} output file in src/catalog/generated/
  * @property {string} name of the constant that the output exports
- * @property {string} file in a feature's folder
+ * @property {string} file in a folder
  * @property {string} exported the name that this file exports
  * @property {string} type of that export, where `T` stands for `item`
  * @property {readonly [name: string, from: string]} item a type, and its file below src/
- * @property {"topics" | "pages" | "both"} [of] the folders that it lists; without it, the features and scenarios
- * @property {boolean} [isLazy] loaders by feature id, instead of an array of values
- * @property {boolean} [isKeyed] values by feature id, instead of an array
+ * @property {"scenarios" | "pages" | "both"} [of] the folders that it lists; without it, those in src/scenarios/
+ * @property {boolean} [isLazy] loaders by folder id, instead of an array of values
+ * @property {boolean} [isKeyed] values by folder id, instead of an array
  */
 
 /** @type {readonly CatalogList[]} */
@@ -21,7 +21,7 @@ export const catalogLists = [
     file: "manifest.ts",
     exported: "manifest",
     type: "T",
-    item: ["FeatureManifest", "analysis/catalog.ts"],
+    item: ["FolderManifest", "analysis/catalog.ts"],
   },
   {
     output: "page-manifests.ts",
@@ -92,21 +92,21 @@ export const catalogLists = [
   },
   {
     output: "views.ts",
-    name: "FEATURE_VIEWS",
+    name: "FOLDER_VIEWS",
     file: "view/index.ts",
     exported: "VIEWS",
     type: "T",
-    item: ["FeatureViews", "worker/live-view.ts"],
+    item: ["FolderViews", "worker/live-view.ts"],
     of: "both",
     isKeyed: true,
   },
   {
     output: "pages.ts",
-    name: "FEATURE_PAGES",
+    name: "FOLDER_PAGES",
     file: "ui/index.ts",
     exported: "PAGES",
     type: "T",
-    item: ["FeaturePages", "dashboard/page.ts"],
+    item: ["FolderPages", "dashboard/page.ts"],
     of: "both",
     isKeyed: true,
   },
@@ -116,7 +116,7 @@ export const catalogLists = [
     file: "jobs.ts",
     exported: "JOB_RUNNER",
     type: "T",
-    item: ["JobRunner", "analysis/experiments/feature-job.ts"],
+    item: ["JobRunner", "analysis/experiments/job-runner.ts"],
     isLazy: true,
   },
   {
@@ -125,15 +125,15 @@ export const catalogLists = [
     file: "commands/index.ts",
     exported: "COMMANDS",
     type: "readonly T[]",
-    item: ["FeatureCommand", "api/node/feature-command.ts"],
+    item: ["FolderCommand", "api/node/folder-command.ts"],
   },
   {
     output: "export-formats.ts",
-    name: "FEATURE_FORMATS",
+    name: "FOLDER_FORMATS",
     file: "exports/formats.ts",
     exported: "FORMATS",
     type: "readonly T[]",
-    item: ["FeatureFormat", "analysis/exports/formats.ts"],
+    item: ["FolderFormat", "analysis/exports/formats.ts"],
     isKeyed: true,
   },
   {
@@ -147,10 +147,10 @@ export const catalogLists = [
   },
   {
     output: "glossaries.ts",
-    name: "FEATURE_GLOSSARIES",
+    name: "FOLDER_GLOSSARIES",
     file: "text/glossary.ts",
     exported: "GLOSSARY",
     type: "T",
-    item: ["FeatureGlossary", "analysis/glossary/term.ts"],
+    item: ["FolderGlossary", "analysis/glossary/term.ts"],
   },
 ];

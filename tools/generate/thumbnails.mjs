@@ -10,7 +10,7 @@ import { dist, ensureBuilt } from "../build/build.mjs";
 import { ensureInstalled } from "../install.mjs";
 import { root } from "../project.mjs";
 import { serve } from "../static-server.mjs";
-import { choose, openGallery, pressPrimary, skipAhead } from "./topics.mjs";
+import { choose, openGallery, pressPrimary, skipAhead } from "./open-scenario.mjs";
 
 const folder = join(root, "public/thumbnails");
 const WIDTH_PX = 440;

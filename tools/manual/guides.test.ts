@@ -6,7 +6,7 @@ import { root } from "../project.mjs";
 import { loadRecipes } from "./recipes.mjs";
 import { terminalPicture } from "./terminal-picture.mjs";
 
-/** A longer guide covers several topics. Split it instead of compressing its sentences. */
+/** A longer guide covers several subjects. Split it instead of compressing its sentences. */
 const GUIDE_WORDS_MAX = 5_000;
 const PICTURE_BYTES_MAX = 250_000;
 /** The index, a page for contributors, and the measurements. */
@@ -19,7 +19,9 @@ const guides = readdirSync(docs)
 const recipes = await loadRecipes();
 
 test.each(guides)("$name is short enough for one page", ({ text }) => {
-  expect(text.match(/\S+/g)?.length, "words; split the guide by topic").toBeLessThanOrEqual(GUIDE_WORDS_MAX);
+  expect(text.match(/\S+/g)?.length, "words; split the guide by subject").toBeLessThanOrEqual(
+    GUIDE_WORDS_MAX,
+  );
 });
 
 test.each(guides)("$name opens with a command or link, and a small generated picture", ({ text }) => {

@@ -6,7 +6,7 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { findBrowser, launchArguments } from "../browser.mjs";
 import { dist, ensureBuilt } from "../build/build.mjs";
-import { openGallery, pressPrimary } from "../generate/topics.mjs";
+import { openGallery, pressPrimary } from "../generate/open-scenario.mjs";
 import { ensureInstalled } from "../install.mjs";
 import { root } from "../project.mjs";
 import { serve } from "../static-server.mjs";
@@ -176,7 +176,7 @@ function boxAround(elements) {
 
 /** Runs in the page: the live page has taken over, and a run, if there is one, is at the link's time. */
 function isLoaded() {
-  const { mabeam } = /** @type {import("../generate/topics.mjs").Handle} */ (window);
+  const { mabeam } = /** @type {import("../generate/open-scenario.mjs").Handle} */ (window);
   const run = mabeam?.runStore.getState().assigns.run;
   const isThere = run === undefined ? !location.hash.startsWith("#/run/") : run.seekPercent === null;
   return mabeam !== undefined && isThere && document.querySelector("#still, .page-waiting") === null;

@@ -1,7 +1,7 @@
 // Chooses the tests of the full suite that the gate runs too, because their folder has changed.
 import { spawnSync } from "node:child_process";
 import { posix } from "node:path";
-import { topicFolders, topicOf } from "../generate/topic-folders.mjs";
+import { scenarioFolderOf, scenarioFolders } from "../generate/scenario-folders.mjs";
 import { root } from "../project.mjs";
 
 /**
@@ -59,7 +59,7 @@ const SUBJECTS = [
 function folderOf(file) {
   return (
     SUBJECTS.find(([, files]) => files.test(file))?.[0] ??
-    topicOf(file) ??
+    scenarioFolderOf(file) ??
     posix
       .dirname(file)
       .split("/")
@@ -74,5 +74,5 @@ function folderOf(file) {
  * @type {(spec: string) => string | undefined}
  */
 function topicOfSpec(spec) {
-  return [...topicFolders().keys()].find((id) => spec.startsWith(`e2e/scenarios/${id}`));
+  return [...scenarioFolders().keys()].find((id) => spec.startsWith(`e2e/scenarios/${id}`));
 }

@@ -1,7 +1,7 @@
 // Finds the platform modules that a feature's code runs on, by following its imports.
 
 import { readdirSync, readFileSync } from "node:fs";
-import { topicFolders } from "../generate/topic-folders.mjs";
+import { scenarioFolders } from "../generate/scenario-folders.mjs";
 import { resolveImport, root } from "../project.mjs";
 
 /** Imports and re-exports, static or dynamic. Those of types alone bring no behaviour. */
@@ -16,7 +16,7 @@ const MODULE = /^src\/(foundation\/security\/[^/]+|mabeam\/tuning\/[^/]+|(ml|fou
  * @returns {readonly string[]}
  */
 export function platformModulesOf(feature) {
-  const folder = `src/${topicFolders().get(feature)}`;
+  const folder = `src/${scenarioFolders().get(feature)}`;
   const own = readdirSync(`${root}/${folder}`, { recursive: true, encoding: "utf8" })
     .filter((name) => /(?<!\.test)\.tsx?$/.test(name))
     .map((name) => `${folder}/${name.replaceAll("\\", "/")}`);

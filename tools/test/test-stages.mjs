@@ -3,7 +3,7 @@
 import { availableParallelism, constants, setPriority } from "node:os";
 import { build, checkBudget } from "../build/build.mjs";
 import { cachedCliBundle } from "../build/node-bundle.mjs";
-import { topicFolders } from "../generate/topic-folders.mjs";
+import { scenarioFolders } from "../generate/scenario-folders.mjs";
 import { ensureElixir, referenceElixirFolder } from "../programs/elixir.mjs";
 import { ensureJekyll } from "../programs/jekyll.mjs";
 import { svgRenderers } from "../programs/svg-renderers.mjs";
@@ -141,7 +141,7 @@ async function runWithRealPrograms(options) {
  * @type {(feature: string) => Stage}
  */
 function featureStage(feature) {
-  const all = [`src/${topicFolders().get(feature)}/`, ...platformModulesOf(feature), ...perScenarioTests];
+  const all = [`src/${scenarioFolders().get(feature)}/`, ...platformModulesOf(feature), ...perScenarioTests];
   return {
     run: ({ reportFile, files = all }) =>
       runVitest(reportFile, [...files, ...unitProjects], { env: { MABEAM_FEATURE: feature } }),

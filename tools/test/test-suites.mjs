@@ -1,7 +1,7 @@
 // Which stages each test command runs. The full suite is the gate and the `full-` stages, and has each test exactly once.
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
-import { topicFolders } from "../generate/topic-folders.mjs";
+import { scenarioFolders } from "../generate/scenario-folders.mjs";
 import { root } from "../project.mjs";
 import { affectedTests } from "./changed-tests.mjs";
 import { longTests } from "./test-files.mjs";
@@ -54,7 +54,7 @@ export function chooseStages({ suite, features = [], stages = [], changed = [] }
 /** @type {(stages: readonly string[], features: readonly string[]) => string[]} */
 function namedStages(stages, features) {
   requireKnown("stage", stages, [...SUITES.full, ...STAGE_GROUPS.keys()]);
-  requireKnown("feature", features, [...topicFolders().keys()]);
+  requireKnown("feature", features, [...scenarioFolders().keys()]);
   const names = stages.flatMap((name) => STAGE_GROUPS.get(name) ?? name);
   return [...SUITES.full.filter((name) => names.includes(name)), ...features];
 }

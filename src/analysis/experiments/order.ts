@@ -92,7 +92,7 @@ export interface SeedOrder extends RunOrder {
   readonly faults?: readonly InputRecord[];
 }
 
-/** A job for a feature's own runner (see feature-job.ts). */
+/** A job for a scenario folder's own runner (see job-runner.ts). */
 export interface JobOrder {
   readonly kind: "job";
   readonly feature: string;

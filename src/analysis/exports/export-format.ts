@@ -18,7 +18,7 @@ interface FormatWriter {
   readonly whyUnavailable?: (scenario: Scenario) => string | undefined;
 }
 
-/** What a feature's `exports/index.ts` exports, by format id. */
+/** What a scenario folder's `exports/index.ts` exports, by format id. */
 export type FormatWriters = Readonly<Record<string, FormatWriter>>;
 
 export interface ExportFormat extends FormatFacts, FormatWriter {}

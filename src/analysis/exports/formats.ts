@@ -16,11 +16,11 @@ export interface FormatFacts {
   readonly holds?: "samples" | "key_events" | "trace";
 }
 
-/** A format in a feature's `exports/formats.ts`. It applies to some runs only, so the feature's page offers it, not the menus. */
-export interface FeatureFormat extends FormatFacts {
-  /** Lists are sorted by it, across all features. */
+/** A format in a scenario folder's `exports/formats.ts`. It applies to some runs only, so the folder's page offers it, not the menus. */
+export interface FolderFormat extends FormatFacts {
+  /** Lists are sorted by it, across all scenario folders. */
   readonly position: number;
-  /** Whether the Share menu also lists it with the other model formats, in runs that use the feature. */
+  /** Whether the Share menu also lists it with the other model formats, in runs that use the folder's platform feature. */
   readonly isModel?: boolean;
   /** Whether the Share menu lists it in a run of a user's own agents. */
   readonly isOfOwnTeam?: boolean;

@@ -12,9 +12,9 @@ export interface GlossaryTerm {
   readonly meaning: string;
 }
 
-/** What a feature adds to the glossary, in `text/glossary.ts`. */
-export interface FeatureGlossary {
-  /** Features follow the general terms, in this order. */
+/** What a scenario folder adds to the glossary, in `text/glossary.ts`. */
+export interface FolderGlossary {
+  /** The folders' terms follow the general terms, in this order. */
   readonly position: number;
   readonly terms: readonly GlossaryTerm[];
 }

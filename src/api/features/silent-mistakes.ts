@@ -35,8 +35,8 @@ const LOCAL_CALLS = {
     "lists processes, and gets only those of its own node. agent.peers has the names of all other agents.",
 } as const;
 
-function note(ctx: Context, { agent, kind, name }: NotedCallback, topic: string, text: string): void {
-  recordNote(ctx, `${kind} ${topic}`, `In ${name}, ${agent} (${kind}) ${text}`);
+function note(ctx: Context, { agent, kind, name }: NotedCallback, key: string, text: string): void {
+  recordNote(ctx, `${kind} ${key}`, `In ${name}, ${agent} (${kind}) ${text}`);
 }
 
 /** Notes a call that sees only the agent's own node, if it is about other agents and the cluster has other nodes. */

@@ -5,7 +5,7 @@ export interface ScenarioSummary {
   readonly id: string;
   /** Names the subject in the field's terms. */
   readonly title: string;
-  /** The story that illustrates the topic. */
+  /** The story that illustrates the subject. */
   readonly subtitle?: string;
   /** One or two plain sentences: what runs and what to try. */
   readonly summary: string;

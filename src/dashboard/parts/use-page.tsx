@@ -1,8 +1,8 @@
-/** The code of a page, fetched when it is first wanted, with what the open run's features add to it. */
+/** The code of a page, fetched when it is first wanted, with what the open run's scenario folders add to it. */
 
 import type { ComponentType } from "react";
 import { listExtenders, type RunOutline } from "#catalog/folders.ts";
-import { FEATURE_PAGES } from "#catalog/generated/pages.ts";
+import { FOLDER_PAGES } from "#catalog/generated/pages.ts";
 import { TOOL_PAGES } from "#catalog/tool-pages.ts";
 import type { ExtensionProps, PageLoaders, PageProps, TopicRun } from "../page.ts";
 import { useRun } from "../state/hooks.ts";
@@ -15,23 +15,23 @@ export type AnyPage = ComponentType<PageProps<PageId>>;
 const LOADERS: PageLoaders = Object.assign(
   {},
   TOOL_PAGES,
-  ...Object.values(FEATURE_PAGES).map(({ pages }) => pages),
+  ...Object.values(FOLDER_PAGES).map(({ pages }) => pages),
 );
 
 const loaders = new Map<string, Loader<AnyPage>>();
 
-/** The features that extend this page in this run, innermost first. It is one string, so that hooks can compare it. */
+/** The scenario folders that extend this page in this run, innermost first. It is one string, so that hooks can compare it. */
 function extendersOf(id: PageId, run: RunOutline): string {
-  const always = Object.keys(FEATURE_PAGES).filter((folder) => FEATURE_PAGES[folder]?.extendsEveryRun);
+  const always = Object.keys(FOLDER_PAGES).filter((folder) => FOLDER_PAGES[folder]?.extendsEveryRun);
   return [...new Set([...listExtenders(run), ...always])]
-    .filter((folder) => FEATURE_PAGES[folder]?.extensions?.[id] !== undefined)
+    .filter((folder) => FOLDER_PAGES[folder]?.extensions?.[id] !== undefined)
     .join();
 }
 
 function fetchModules(id: PageId, extenders: string) {
   return Promise.all([
     LOADERS[id]?.(),
-    ...extenders.split(",").map((folder) => FEATURE_PAGES[folder]?.extensions?.[id]?.()),
+    ...extenders.split(",").map((folder) => FOLDER_PAGES[folder]?.extensions?.[id]?.()),
   ]);
 }
 

@@ -10,7 +10,7 @@ import {
   loadLabsScreen,
   TeachSlot,
 } from "#catalog/course/screens.ts";
-import { FEATURE_PAGES } from "#catalog/generated/pages.ts";
+import { FOLDER_PAGES } from "#catalog/generated/pages.ts";
 import { isLabRun } from "#worker/user-code.ts";
 import { Announcer } from "../parts/announcer.tsx";
 import { BreakSlot } from "../parts/faults/break-slot.tsx";
@@ -71,7 +71,7 @@ export function LabsSlot(): ReactNode {
 const Demo = lazyComponent(
   async () =>
     (
-      await Object.values(FEATURE_PAGES)
+      await Object.values(FOLDER_PAGES)
         .find(({ demo }) => demo)
         ?.demo?.()
     )?.Demo,

@@ -53,7 +53,7 @@ const PROBES = {
   },
 };
 
-class Lab extends Cluster {
+class ProbedCluster extends Cluster {
   readonly seen: {
     readonly node: number;
     readonly event: string;
@@ -120,61 +120,61 @@ class Lab extends Cluster {
   }
 }
 
-/** A lab with a leader. */
-function settled(options: Partial<ClusterOptions> = {}): Lab {
-  const lab = new Lab(options);
-  lab.run(2_000_000);
-  return lab;
+/** A cluster with a leader. */
+function settled(options: Partial<ClusterOptions> = {}): ProbedCluster {
+  const cluster = new ProbedCluster(options);
+  cluster.run(2_000_000);
+  return cluster;
 }
 
-function followerOf(lab: Lab): number {
-  return (lab.leader() + 1) % 5;
+function followerOf(cluster: ProbedCluster): number {
+  return (cluster.leader() + 1) % 5;
 }
 
 describe("a sole voter", () => {
   it("leads only when its term is durable", () => {
-    const lab = new Lab({ size: 1 });
-    lab.node(0).disk.become("stuck", 0, 0);
-    lab.run(3_000_000);
-    expect(lab.view(0)).toMatchObject({ role: "candidate", term: 1 });
-    lab.node(0).disk.become("ok", 0, lab.nowUs);
-    lab.node(0).disk.settle(lab.nowUs);
-    lab.run(4_000_000);
-    expect(lab.view(0)).toMatchObject({ role: "leader", term: 1 });
+    const cluster = new ProbedCluster({ size: 1 });
+    cluster.node(0).disk.become("stuck", 0, 0);
+    cluster.run(3_000_000);
+    expect(cluster.view(0)).toMatchObject({ role: "candidate", term: 1 });
+    cluster.node(0).disk.become("ok", 0, cluster.nowUs);
+    cluster.node(0).disk.settle(cluster.nowUs);
+    cluster.run(4_000_000);
+    expect(cluster.view(0)).toMatchObject({ role: "leader", term: 1 });
   });
 
   it("answers a command only when its entry is durable", () => {
-    const lab = settled({ size: 1 });
-    lab.node(0).disk.become("ok", 300_000, lab.nowUs);
-    lab.probe(0, "submit", "a", 1, 1_000_000);
-    lab.run(2_250_000);
-    expect([lab.probes(), lab.list(0)]).toEqual([[], []]);
-    lab.run(2_500_000);
-    expect(lab.probes()).toEqual([["ok", 1, 2]]);
-    expect(lab.list(0)).toEqual(["a1"]);
+    const cluster = settled({ size: 1 });
+    cluster.node(0).disk.become("ok", 300_000, cluster.nowUs);
+    cluster.probe(0, "submit", "a", 1, 1_000_000);
+    cluster.run(2_250_000);
+    expect([cluster.probes(), cluster.list(0)]).toEqual([[], []]);
+    cluster.run(2_500_000);
+    expect(cluster.probes()).toEqual([["ok", 1, 2]]);
+    expect(cluster.list(0)).toEqual(["a1"]);
   });
 });
 
 describe("a cluster of consensus servers", { timeout: 30_000 }, () => {
   it("elects one leader, whom all know", () => {
-    const lab = settled();
-    const leader = lab.leader();
-    expect(lab.nodes.map(({ index }) => lab.view(index)?.leader)).toEqual([
+    const cluster = settled();
+    const leader = cluster.leader();
+    expect(cluster.nodes.map(({ index }) => cluster.view(index)?.leader)).toEqual([
       leader,
       leader,
       leader,
       leader,
       leader,
     ]);
-    expect(lab.nodes.filter(({ index }) => lab.view(index)?.role === "leader")).toHaveLength(1);
+    expect(cluster.nodes.filter(({ index }) => cluster.view(index)?.role === "leader")).toHaveLength(1);
   });
 
   it("emits only events it has declared, the election with its votes and waiting time", () => {
-    const lab = settled({ clients: [0] });
-    const events = new Set(lab.seen.map(({ event }) => event));
+    const cluster = settled({ clients: [0] });
+    const events = new Set(cluster.seen.map(({ event }) => event));
     events.delete("client_done");
     for (const event of events) expect(Object.keys(RAFT_EVENTS)).toContain(event);
-    const elected = lab.seen.find(({ event }) => event === "raft.leader_elected")?.data as {
+    const elected = cluster.seen.find(({ event }) => event === "raft.leader_elected")?.data as {
       votes: number;
       waitedUs: number;
     };
@@ -183,47 +183,47 @@ describe("a cluster of consensus servers", { timeout: 30_000 }, () => {
   });
 
   it("answers a client at any server, and applies the command on all", () => {
-    const lab = settled();
-    lab.probe(followerOf(lab), "submit", "a", 1, 1_000_000);
-    lab.probe(lab.leader(), "submit", "b", 1, 1_000_000);
-    lab.run(2_500_000);
-    expect(lab.probes().map((result) => (result as Term[])[0])).toEqual(["ok", "ok"]);
-    for (const { index } of lab.nodes)
-      expect(new Set(lab.list(index) as string[])).toEqual(new Set(["a1", "b1"]));
+    const cluster = settled();
+    cluster.probe(followerOf(cluster), "submit", "a", 1, 1_000_000);
+    cluster.probe(cluster.leader(), "submit", "b", 1, 1_000_000);
+    cluster.run(2_500_000);
+    expect(cluster.probes().map((result) => (result as Term[])[0])).toEqual(["ok", "ok"]);
+    for (const { index } of cluster.nodes)
+      expect(new Set(cluster.list(index) as string[])).toEqual(new Set(["a1", "b1"]));
   });
 
   it("a repeated command gets the same answer and index and is performed once", () => {
-    const lab = settled();
+    const cluster = settled();
     for (const id of [0, 1, 2]) {
-      lab.probe(id, "submit", "a", 1, 1_000_000);
-      lab.run(lab.nowUs + 200_000);
+      cluster.probe(id, "submit", "a", 1, 1_000_000);
+      cluster.run(cluster.nowUs + 200_000);
     }
-    const [first, second, third] = lab.probes();
+    const [first, second, third] = cluster.probes();
     expect((first as Term[])[0]).toBe("ok");
     expect([second, third]).toEqual([first, first]);
-    expect(lab.list(3)).toEqual(["a1"]);
+    expect(cluster.list(3)).toEqual(["a1"]);
   });
 
   it("answers an asynchronous submission with a message", () => {
-    const lab = settled();
-    lab.probe(followerOf(lab), "submitAsync");
-    lab.run(2_500_000);
-    expect(lab.probes()).toEqual([["consensus", "answer", ["my", "tag"], ["ok", 1, 2]]]);
+    const cluster = settled();
+    cluster.probe(followerOf(cluster), "submitAsync");
+    cluster.run(2_500_000);
+    expect(cluster.probes()).toEqual([["consensus", "answer", ["my", "tag"], ["ok", 1, 2]]]);
   });
 
   it("tells a subscriber the state first, then every notice in order, and who leads", () => {
-    const lab = settled();
-    const id = followerOf(lab);
-    lab.probe(id, "submit", "a", 1, 1_000_000);
-    lab.run(2_500_000);
-    lab.probe(id, "subscribe", 4);
-    lab.run(2_600_000);
-    lab.probe(id, "submit", "a", 2, 1_000_000);
-    lab.run(3_000_000);
-    lab.probe(id, "submit", "a", 3, 1_000_000);
-    lab.run(3_500_000);
-    const term = lab.view(id)?.term;
-    expect(lab.probes().filter((data) => (data as Term[])[0] === "consensus")).toEqual([
+    const cluster = settled();
+    const id = followerOf(cluster);
+    cluster.probe(id, "submit", "a", 1, 1_000_000);
+    cluster.run(2_500_000);
+    cluster.probe(id, "subscribe", 4);
+    cluster.run(2_600_000);
+    cluster.probe(id, "submit", "a", 2, 1_000_000);
+    cluster.run(3_000_000);
+    cluster.probe(id, "submit", "a", 3, 1_000_000);
+    cluster.run(3_500_000);
+    const term = cluster.view(id)?.term;
+    expect(cluster.probes().filter((data) => (data as Term[])[0] === "consensus")).toEqual([
       ["consensus", "state", 2, ["a1"]],
       ["consensus", "leader", false, term],
       ["consensus", "notice", 3, ["appended", "a2"]],
@@ -232,162 +232,166 @@ describe("a cluster of consensus servers", { timeout: 30_000 }, () => {
   });
 
   it("tells subscribers when their server begins and ceases to lead", () => {
-    const lab = new Lab();
-    lab.run(10_000);
-    for (const { index } of lab.nodes) lab.probe(index, "subscribe", 4);
-    lab.run(2_000_000);
-    const leader = lab.leader();
-    lab.isolate(leader);
-    lab.run(3_000_000);
-    const told = lab.seen.filter(
+    const cluster = new ProbedCluster();
+    cluster.run(10_000);
+    for (const { index } of cluster.nodes) cluster.probe(index, "subscribe", 4);
+    cluster.run(2_000_000);
+    const leader = cluster.leader();
+    cluster.isolate(leader);
+    cluster.run(3_000_000);
+    const told = cluster.seen.filter(
       ({ event, node, data }) => event === "probe" && node === leader && (data as Term[])[1] === "leader",
     );
     expect(told.map(({ data }) => (data as Term[])[2])).toEqual([false, true, false]);
   });
 
   it("reads locally without asking anybody", () => {
-    const lab = settled();
-    lab.probe(followerOf(lab), "read");
-    lab.run(2_100_000);
-    const read = lab.probes()[0] as unknown as LocalRead;
-    expect(read).toMatchObject({ role: "follower", leader: lab.leader(), state: LIST_MACHINE.initial });
+    const cluster = settled();
+    cluster.probe(followerOf(cluster), "read");
+    cluster.run(2_100_000);
+    const read = cluster.probes()[0] as unknown as LocalRead;
+    expect(read).toMatchObject({ role: "follower", leader: cluster.leader(), state: LIST_MACHINE.initial });
   });
 });
 
 describe("when things break", { timeout: 30_000 }, () => {
   it("a new leader follows a crashed one within two election timeouts, and knows all that was committed", () => {
-    const lab = settled({ clients: [0, 1, 2, 3, 4] });
-    const crashed = lab.leader();
-    const before = lab.list(crashed) as string[];
-    lab.crash(lab.node(crashed));
-    lab.run(lab.nowUs + 1_600_000);
-    const leader = lab.leader();
+    const cluster = settled({ clients: [0, 1, 2, 3, 4] });
+    const crashed = cluster.leader();
+    const before = cluster.list(crashed) as string[];
+    cluster.crash(cluster.node(crashed));
+    cluster.run(cluster.nowUs + 1_600_000);
+    const leader = cluster.leader();
     expect(leader).not.toBe(crashed);
     expect(leader).toBeGreaterThanOrEqual(0);
-    expect((lab.list(leader) as string[]).slice(0, before.length)).toEqual(before);
+    expect((cluster.list(leader) as string[]).slice(0, before.length)).toEqual(before);
   });
 
   it("a restarted server has its state back from its own disk at once, and catches up", () => {
-    const lab = settled({ clients: [0] });
-    const id = [1, 2, 3, 4].find((each) => each !== lab.leader()) as number;
-    const before = lab.list(id) as string[];
+    const cluster = settled({ clients: [0] });
+    const id = [1, 2, 3, 4].find((each) => each !== cluster.leader()) as number;
+    const before = cluster.list(id) as string[];
     expect(before.length).toBeGreaterThan(5);
-    lab.crash(lab.node(id));
-    lab.run(lab.nowUs + 500_000);
-    lab.boot(lab.node(id));
-    lab.run(lab.nowUs + 10);
-    expect(lab.list(id)).toEqual(before);
-    lab.run(lab.nowUs + 1_000_000);
-    expect((lab.list(id) as string[]).length).toBeGreaterThan(before.length);
+    cluster.crash(cluster.node(id));
+    cluster.run(cluster.nowUs + 500_000);
+    cluster.boot(cluster.node(id));
+    cluster.run(cluster.nowUs + 10);
+    expect(cluster.list(id)).toEqual(before);
+    cluster.run(cluster.nowUs + 1_000_000);
+    expect((cluster.list(id) as string[]).length).toBeGreaterThan(before.length);
   });
 
   it("all servers crash at once: nothing that was answered is lost", () => {
-    const lab = settled({ clients: [0] });
-    const answered = lab.seen.filter(({ event }) => event === "client_done").length;
+    const cluster = settled({ clients: [0] });
+    const answered = cluster.seen.filter(({ event }) => event === "client_done").length;
     expect(answered).toBeGreaterThan(5);
-    for (const node of lab.nodes) lab.crash(node);
-    for (const node of lab.nodes) lab.boot(node);
-    lab.run(lab.nowUs + 2_000_000);
-    expect((lab.list(lab.leader()) as string[]).length).toBeGreaterThanOrEqual(answered);
+    for (const node of cluster.nodes) cluster.crash(node);
+    for (const node of cluster.nodes) cluster.boot(node);
+    cluster.run(cluster.nowUs + 2_000_000);
+    expect((cluster.list(cluster.leader()) as string[]).length).toBeGreaterThanOrEqual(answered);
   });
 
   it("in a minority nothing is confirmed: the answer is a timeout, and after healing the retry settles it", () => {
-    const lab = settled();
-    const old = lab.leader();
-    lab.isolate(old);
-    lab.probe(old, "submit", "a", 1, 900_000);
-    lab.run(lab.nowUs + 2_000_000);
-    expect(lab.probes()).toEqual([["error", "timeout"]]);
-    expect(lab.view(old)?.role).not.toBe("leader");
-    lab.isolate(old, false);
-    lab.run(lab.nowUs + 1_000_000);
-    lab.probe(old, "submit", "a", 1, 900_000);
-    lab.run(lab.nowUs + 1_000_000);
-    expect((lab.probes()[1] as Term[])[0]).toBe("ok");
-    for (const { index } of lab.nodes) expect(lab.list(index)).toEqual(["a1"]);
+    const cluster = settled();
+    const old = cluster.leader();
+    cluster.isolate(old);
+    cluster.probe(old, "submit", "a", 1, 900_000);
+    cluster.run(cluster.nowUs + 2_000_000);
+    expect(cluster.probes()).toEqual([["error", "timeout"]]);
+    expect(cluster.view(old)?.role).not.toBe("leader");
+    cluster.isolate(old, false);
+    cluster.run(cluster.nowUs + 1_000_000);
+    cluster.probe(old, "submit", "a", 1, 900_000);
+    cluster.run(cluster.nowUs + 1_000_000);
+    expect((cluster.probes()[1] as Term[])[0]).toBe("ok");
+    for (const { index } of cluster.nodes) expect(cluster.list(index)).toEqual(["a1"]);
   });
 
   it("a server that never knew a leader says so: the command was certainly not performed", () => {
-    const lab = new Lab();
-    lab.isolate(2);
-    lab.run(3_000_000);
-    lab.probe(2, "submit", "a", 1, 500_000);
-    lab.run(lab.nowUs + 1_000_000);
-    expect(lab.probes()).toEqual([["error", "no_leader"]]);
+    const cluster = new ProbedCluster();
+    cluster.isolate(2);
+    cluster.run(3_000_000);
+    cluster.probe(2, "submit", "a", 1, 500_000);
+    cluster.run(cluster.nowUs + 1_000_000);
+    expect(cluster.probes()).toEqual([["error", "no_leader"]]);
   });
 
   it("a request waits for the next leader and is answered in time", () => {
-    const lab = settled();
-    const follower = followerOf(lab);
-    lab.crash(lab.node(lab.leader()));
-    lab.probe(follower, "submit", "a", 1, 3_000_000);
-    lab.run(lab.nowUs + 3_000_000);
-    expect((lab.probes()[0] as Term[])[0]).toBe("ok");
+    const cluster = settled();
+    const follower = followerOf(cluster);
+    cluster.crash(cluster.node(cluster.leader()));
+    cluster.probe(follower, "submit", "a", 1, 3_000_000);
+    cluster.run(cluster.nowUs + 3_000_000);
+    expect((cluster.probes()[0] as Term[])[0]).toBe("ok");
   });
 
   it("a lost backlog is forwarded again 32 requests at a time, and the next as soon as those are answered", () => {
-    const lab = settled();
-    const [leader, follower] = [lab.leader(), followerOf(lab)];
+    const cluster = settled();
+    const [leader, follower] = [cluster.leader(), followerOf(cluster)];
     const sessions = Array.from({ length: 600 }, (_, i) => `s${i}-`);
-    lab.setCut(follower, leader, true);
-    lab.probe(follower, "submitAll", sessions);
-    lab.run(lab.nowUs + 50_000);
-    lab.setCut(follower, leader, false);
-    for (let ms = 0; ms < 500 && lab.list(leader).length === 0; ms++) lab.run(lab.nowUs + 1_000);
+    cluster.setCut(follower, leader, true);
+    cluster.probe(follower, "submitAll", sessions);
+    cluster.run(cluster.nowUs + 50_000);
+    cluster.setCut(follower, leader, false);
+    for (let ms = 0; ms < 500 && cluster.list(leader).length === 0; ms++) cluster.run(cluster.nowUs + 1_000);
     const commands = sessions.map((session) => `${session}1`);
-    expect(lab.list(leader)).toEqual(commands.slice(0, 32));
-    lab.run(lab.nowUs + 500_000);
-    expect(lab.list(leader)).toEqual(commands);
+    expect(cluster.list(leader)).toEqual(commands.slice(0, 32));
+    cluster.run(cluster.nowUs + 500_000);
+    expect(cluster.list(leader)).toEqual(commands);
   });
 
   it("a request behind a backlog times out at its own deadline", () => {
-    const lab = settled();
-    const follower = followerOf(lab);
+    const cluster = settled();
+    const follower = followerOf(cluster);
     const sessions = Array.from({ length: 32 }, (_, i) => `s${i}-`);
-    lab.isolate(follower);
-    lab.probe(follower, "submitAll", sessions);
-    lab.run(lab.nowUs + 1_000);
-    lab.probe(follower, "submit", "late", 1, 20_000);
-    lab.run(lab.nowUs + 25_000);
-    expect(lab.server(follower).requests).toHaveLength(32);
+    cluster.isolate(follower);
+    cluster.probe(follower, "submitAll", sessions);
+    cluster.run(cluster.nowUs + 1_000);
+    cluster.probe(follower, "submit", "late", 1, 20_000);
+    cluster.run(cluster.nowUs + 25_000);
+    expect(cluster.server(follower).requests).toHaveLength(32);
   });
 
   it("a read that may be answered after an entry that does not come waits quietly until its time is up", () => {
-    const lab = settled();
-    const id = (lab.leader() + 1) % 5;
-    lab.isolate(id);
-    lab.probe(id, "readCurrent", 900_000);
-    lab.run(lab.nowUs + 1_000);
-    const { index } = lab.server(id).replicated;
-    lab.probe(id, "grant", lab.server(id).reads[0]?.id, index + 1);
-    lab.run(lab.nowUs + 1_000);
-    expect(lab.server(id).reads[0]?.granted?.index).toBe(index + 1);
-    const untilUs = lab.nowUs + 1_000_000;
-    for (let events = 0; events < 500 && lab.step(untilUs); events++);
-    expect([lab.nowUs, lab.probes()]).toEqual([untilUs, [["error", "timeout"]]]);
+    const cluster = settled();
+    const id = (cluster.leader() + 1) % 5;
+    cluster.isolate(id);
+    cluster.probe(id, "readCurrent", 900_000);
+    cluster.run(cluster.nowUs + 1_000);
+    const { index } = cluster.server(id).replicated;
+    cluster.probe(id, "grant", cluster.server(id).reads[0]?.id, index + 1);
+    cluster.run(cluster.nowUs + 1_000);
+    expect(cluster.server(id).reads[0]?.granted?.index).toBe(index + 1);
+    const untilUs = cluster.nowUs + 1_000_000;
+    for (let events = 0; events < 500 && cluster.step(untilUs); events++);
+    expect([cluster.nowUs, cluster.probes()]).toEqual([untilUs, [["error", "timeout"]]]);
   });
 
   it("a server that comes back from isolation causes no change of leader (R24)", () => {
-    const lab = settled();
-    const leader = lab.leader();
-    const id = followerOf(lab);
-    lab.isolate(id);
-    lab.run(lab.nowUs + 5_000_000);
-    lab.isolate(id, false);
-    const term = lab.view(leader)?.term;
-    lab.run(lab.nowUs + 3_000_000);
-    expect([lab.leader(), lab.view(leader)?.term, lab.view(id)?.leader]).toEqual([leader, term, leader]);
+    const cluster = settled();
+    const leader = cluster.leader();
+    const id = followerOf(cluster);
+    cluster.isolate(id);
+    cluster.run(cluster.nowUs + 5_000_000);
+    cluster.isolate(id, false);
+    const term = cluster.view(leader)?.term;
+    cluster.run(cluster.nowUs + 3_000_000);
+    expect([cluster.leader(), cluster.view(leader)?.term, cluster.view(id)?.leader]).toEqual([
+      leader,
+      term,
+      leader,
+    ]);
   });
 
   it("without pre-vote and check-quorum it would", () => {
-    const lab = settled({ timing: { preVote: false, checkQuorum: false } });
-    const id = followerOf(lab);
-    const term = lab.view(lab.leader())?.term as number;
-    lab.isolate(id);
-    lab.run(lab.nowUs + 5_000_000);
-    lab.isolate(id, false);
-    lab.run(lab.nowUs + 3_000_000);
-    expect(lab.view(lab.leader())?.term).toBeGreaterThan(term);
+    const cluster = settled({ timing: { preVote: false, checkQuorum: false } });
+    const id = followerOf(cluster);
+    const term = cluster.view(cluster.leader())?.term as number;
+    cluster.isolate(id);
+    cluster.run(cluster.nowUs + 5_000_000);
+    cluster.isolate(id, false);
+    cluster.run(cluster.nowUs + 3_000_000);
+    expect(cluster.view(cluster.leader())?.term).toBeGreaterThan(term);
   });
 
   it("a bad configuration refuses the start with a reason", () => {
@@ -403,7 +407,7 @@ describe("when things break", { timeout: 30_000 }, () => {
         },
       },
     };
-    const code = new Map(new Lab().node(0).code).set("bad_start", probe);
+    const code = new Map(new ProbedCluster().node(0).code).set("bad_start", probe);
     const node = new Node({ index: 0, seed: 1, code });
     node.boot(["bad_start", "start", []], 0);
     while (node.step());
@@ -414,22 +418,22 @@ describe("when things break", { timeout: 30_000 }, () => {
 describe("as data", { timeout: 30_000 }, () => {
   it("the same seed gives the same run", () => {
     const hashOf = (): string => {
-      const lab = new Lab({ clients: [0, 2] });
-      lab.run(3_000_000);
-      return lab.hash();
+      const cluster = new ProbedCluster({ clients: [0, 2] });
+      cluster.run(3_000_000);
+      return cluster.hash();
     };
     expect(hashOf()).toBe(hashOf());
   });
 
   it("nodes restored from snapshots in the middle go on to the same hash", () => {
-    const straight = new Lab({ clients: [0, 2, 4] });
+    const straight = new ProbedCluster({ clients: [0, 2, 4] });
     straight.run(3_000_000);
-    const lab = new Lab({ clients: [0, 2, 4] });
+    const cluster = new ProbedCluster({ clients: [0, 2, 4] });
     for (const cutUs of [300_000, 650_000, 900_000, 1_700_000, 2_500_001]) {
-      lab.run(cutUs);
-      for (const node of lab.nodes) restoreSnapshot(node, takeSnapshot(node));
+      cluster.run(cutUs);
+      for (const node of cluster.nodes) restoreSnapshot(node, takeSnapshot(node));
     }
-    lab.run(3_000_000);
-    expect(lab.hash()).toBe(straight.hash());
+    cluster.run(3_000_000);
+    expect(cluster.hash()).toBe(straight.hash());
   });
 });

@@ -13,7 +13,7 @@ const BEAT_US = 100_000;
 const FIXED: DetectorPolicy = { kind: "fixed", timeoutUs: 350_000 };
 
 /** Functions that tests run as processes. */
-const LAB = {
+const FUNCTIONS = {
   *listen(ctx: Context) {
     subscribeSuspicions(ctx);
     for (;;) ctx.emit("told", yield* receive());
@@ -26,7 +26,7 @@ class World extends ServiceCluster {
     options: { defects?: readonly string[]; network?: NetworkProfile } = {},
   ) {
     const children = [detectorChild({ peers: [0, 1, 2], heartbeatUs: BEAT_US, policy })];
-    super({ seed: 5, size: 3, modules: [failureDetectorModule], children, functions: LAB, ...options });
+    super({ seed: 5, size: 3, modules: [failureDetectorModule], children, functions: FUNCTIONS, ...options });
     const views: (DetectorView | undefined)[] = [];
     this.observer = (node) => {
       const view = this.view(node.index);

@@ -50,7 +50,7 @@ const WORKER = defineServer<WorkerArgs>("worker", {
 });
 
 /** Functions that tests run as processes. */
-const LAB = {
+const FUNCTIONS = {
   *startChild(ctx: Context, child: ClusterChild, timeoutUs: number) {
     ctx.emit("told", (yield* startChild(ctx, child, timeoutUs)) as unknown as Term);
   },
@@ -112,7 +112,7 @@ class World extends ServiceCluster {
       timing,
       modules: [WORKER, ...DISTRIBUTED_SUPERVISION_MODULES, ...extra],
       children: [distributedSupervisionChild({ statePath })],
-      functions: LAB,
+      functions: FUNCTIONS,
       ...options,
     });
     this.observer = (node) => this.#check(node);

@@ -26,7 +26,7 @@ function electionBoundUs({ patienceMaxUs, answerUs, beatUs }: ElectionConfig): n
 }
 
 /** Functions that tests run as processes. */
-const LAB = {
+const FUNCTIONS = {
   *listen(ctx: Context) {
     subscribeLeader(ctx);
     for (;;) ctx.emit("told", yield* receive());
@@ -62,7 +62,7 @@ class World extends ServiceCluster {
     const election = electionChild({ protocol, members });
     const children = protocol === "bully" ? [detector, election] : [election];
     const modules = [failureDetectorModule, electionModule];
-    super({ seed: 7, size: SIZE, modules, children, functions: LAB, ...options });
+    super({ seed: 7, size: SIZE, modules, children, functions: FUNCTIONS, ...options });
     this.observer = (node) => this.#check(node.index);
   }
 
@@ -301,7 +301,7 @@ describe.each(["bully", "terms"] as const)("%s", { timeout: 60_000 }, (protocol)
 
 describe("without a server", () => {
   it("elected says so at once", () => {
-    const world = new ServiceCluster({ seed: 1, size: 1, children: [], functions: LAB });
+    const world = new ServiceCluster({ seed: 1, size: 1, children: [], functions: FUNCTIONS });
     world.ask(0, "elected", 700_000);
     world.run(1_000_000);
     expect(world.told()).toEqual([[["error", "no_server"], 1]]);

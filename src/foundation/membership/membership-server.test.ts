@@ -25,7 +25,7 @@ function completenessViolationOf(view: MembershipView, down: readonly number[]):
 }
 
 /** Functions that tests run as processes. */
-const LAB = {
+const FUNCTIONS = {
   *listen(ctx: Context) {
     subscribeMembers(ctx);
     for (;;) ctx.emit("told", yield* receive());
@@ -52,7 +52,7 @@ interface Options {
 class World extends ServiceCluster {
   constructor({ config, ...options }: Options = {}) {
     const children = [membershipChild({ seeds: [0, 1], ...config })];
-    super({ seed: 3, size: SIZE, modules: [membershipModule], children, functions: LAB, ...options });
+    super({ seed: 3, size: SIZE, modules: [membershipModule], children, functions: FUNCTIONS, ...options });
     const views: (MembershipView | undefined)[] = [];
     this.observer = (node) => {
       const view = this.view(node.index);

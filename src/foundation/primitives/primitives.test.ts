@@ -26,7 +26,7 @@ import {
 import { PRIMITIVE_MODULES } from "./testkit/modules.ts";
 
 /** Functions that tests run as processes. */
-const LAB = {
+const FUNCTIONS = {
   /** Holds a lock for a while, then gives it back. */
   *lock(ctx: Context, name: string, holdUs: number, timeoutUs: number) {
     const lock = yield* acquireLock(ctx, name, { timeoutUs });
@@ -50,7 +50,7 @@ class World extends ServiceCluster {
     const timing = { machine: "primitives_machine" } as object;
     const modules = PRIMITIVE_MODULES;
     const children = [primitivesChild()];
-    super({ seed: 6, size: 5, timing, modules, children, intensity: 100, functions: LAB, ...options });
+    super({ seed: 6, size: 5, timing, modules, children, intensity: 100, functions: FUNCTIONS, ...options });
     this.observer = (acting) => {
       const views = this.nodes.flatMap((node) => {
         const view = node.up && !node.paused ? this.view(node) : undefined;

@@ -7,20 +7,20 @@ import { entryOf, subjectOf, tagOf } from "./ballot-tags.ts";
 import type { Answer, Ballot, Profile, Values } from "./messages.ts";
 import { hasSafeguards } from "./safeguards.ts";
 
-export interface BallotTopic {
+export interface BallotSubject {
   readonly proposal: Proposal;
   readonly agent: string;
   /** What the agent was asked to measure; null for a profile. */
   readonly values: Values | null;
 }
 
-export type BallotRule = MessageRule<Ballot | Profile, BallotTopic>;
+export type BallotRule = MessageRule<Ballot | Profile, BallotSubject>;
 
 /** A ballot is sent once, by its agent, and received by every representative on its way and by the coordinator. */
 export const BALLOT_RULES = defineHook<BallotRule>("ballot_rules");
 
-export function sentClaim<C extends Ballot | Profile>(ctx: Context, claim: C, topic: BallotTopic): C {
-  return asSent(BALLOT_RULES.valuesIn(ctx), claim, topic);
+export function sentClaim<C extends Ballot | Profile>(ctx: Context, claim: C, subject: BallotSubject): C {
+  return asSent(BALLOT_RULES.valuesIn(ctx), claim, subject);
 }
 
 /** Undefined unless PBFT replicas are going to verify the ballot. */
@@ -33,7 +33,7 @@ export function tagFor(ctx: Context, proposal: Proposal, ballot: Ballot | undefi
 export function receivedAnswer(
   ctx: Context,
   answer: Answer,
-  { proposal, agent }: Omit<BallotTopic, "values">,
+  { proposal, agent }: Omit<BallotSubject, "values">,
   candidates: readonly Values[] | undefined,
 ): Answer | undefined {
   const added = BALLOT_RULES.valuesIn(ctx);
@@ -61,8 +61,10 @@ export function receivedAnswer(
 export function receivedBallots(
   ctx: Context,
   ballots: readonly Ballot[],
-  topic: Omit<BallotTopic, "agent">,
+  subject: Omit<BallotSubject, "agent">,
 ): readonly Ballot[] {
   const rules = BALLOT_RULES.valuesIn(ctx);
-  return ballots.flatMap((ballot) => asReceived(ctx, rules, ballot, { ...topic, agent: ballot.agent }) ?? []);
+  return ballots.flatMap(
+    (ballot) => asReceived(ctx, rules, ballot, { ...subject, agent: ballot.agent }) ?? [],
+  );
 }

@@ -1,6 +1,6 @@
 /** The protocol engine, its protocols, and an agent's part in them. */
 
-export { BALLOT_RULES, type BallotRule, type BallotTopic } from "./ballot-rules.ts";
+export { BALLOT_RULES, type BallotRule, type BallotSubject } from "./ballot-rules.ts";
 export type { Behaviour } from "./byzantine.ts";
 export {
   AGENT_BEHAVIOURS,

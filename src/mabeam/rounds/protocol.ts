@@ -20,7 +20,7 @@ export type Request<V extends Term, S extends RoundSettings = RoundSettings> = A
 
 export type Answer<A extends Term> = { readonly agent: string; readonly step: number; readonly payload: A };
 
-/** The topic is the protocol's name. A coordinator asks `accepts` only about an answer that it would count. */
+/** The subject is the protocol's name. A coordinator asks `accepts` only about an answer that it would count. */
 export type AnswerRule = MessageRule<Answer<Term>, string>;
 
 /** For the answers of every round protocol of a run. */

@@ -1,14 +1,14 @@
 import { expect, test } from "vitest";
 import { exportRun } from "#analysis/exports/exports.ts";
 import { giveInput } from "#beam/world/give-input.ts";
-import { loadFeatureFormat } from "#catalog/load-format.ts";
+import { loadFolderFormat } from "#catalog/load-format.ts";
 import { readAgents } from "#mabeam/platform/index.ts";
 import { openRun, optionsFor, scenarioNamed } from "#testing/testkit/sim/open-run.ts";
 import { openOnTable } from "#testing/testkit/sim/run-on-table.ts";
 import { readEntries, readMemories, summarizeMemory } from "./readings.ts";
 import { SEEDED_BUGS } from "./seeded-bugs.ts";
 
-const format = await loadFeatureFormat("memory");
+const format = await loadFolderFormat("memory");
 
 const { campaignParameters } = scenarioNamed("agent-memory");
 

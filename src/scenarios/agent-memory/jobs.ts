@@ -1,6 +1,6 @@
 /** One arm of the comparison of what memory saves: the first seconds of a run, with its trials limited or not. */
 
-import type { JobRunner } from "#analysis/experiments/feature-job.ts";
+import type { JobRunner } from "#analysis/experiments/job-runner.ts";
 import { Run } from "#analysis/run/run.ts";
 import { mistake } from "#beam/base/index.ts";
 import type { Parameters } from "#beam/world/scenario.ts";

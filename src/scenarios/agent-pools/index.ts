@@ -1,3 +1,3 @@
-/** What other features may use: the scenario, whose hot calls the roadmap measures. */
+/** What other folders may use: the scenario, whose hot calls the roadmap measures. */
 
 export { SCENARIOS } from "./scenarios/index.ts";

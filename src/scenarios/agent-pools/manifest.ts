@@ -1,6 +1,6 @@
 /** What the catalog lists of this feature before its code is loaded. */
 
-import type { FeatureManifest } from "#analysis/catalog.ts";
+import type { FolderManifest } from "#analysis/catalog.ts";
 
 export const manifest = {
   id: "agent-pools",
@@ -35,4 +35,4 @@ export const manifest = {
       icon: "M3 10h4M7 10l4-5h6M7 10h10M7 10l4 5h6",
     },
   ],
-} as const satisfies FeatureManifest;
+} as const satisfies FolderManifest;

@@ -1,4 +1,4 @@
-/** What other features may use of the markets: the auction rules, the accounts and the order book, without their processes. */
+/** What other folders may use of the markets: the auction rules, the accounts and the order book, without their processes. */
 
 export { type Book, openBook, post, totalOf } from "./auction/book.ts";
 export { type ClockKind, hear, openClock, saleOf, turn } from "./auction/clock.ts";

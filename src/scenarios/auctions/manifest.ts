@@ -1,6 +1,6 @@
-/** What the catalog lists of this feature before its code is loaded. */
+/** What the catalog lists of this folder before its code is loaded. */
 
-import type { FeatureManifest } from "#analysis/catalog.ts";
+import type { FolderManifest } from "#analysis/catalog.ts";
 
 export const manifest = {
   id: "auctions",
@@ -73,4 +73,4 @@ export const manifest = {
       icon: "M3 3v14h14M3 5h4v4h4v3h6",
     },
   ],
-} as const satisfies FeatureManifest;
+} as const satisfies FolderManifest;

@@ -1,6 +1,6 @@
 /** What the catalog lists of this feature before its code is loaded. */
 
-import type { FeatureManifest } from "#analysis/catalog.ts";
+import type { FolderManifest } from "#analysis/catalog.ts";
 
 export const manifest = {
   id: "automl",
@@ -37,4 +37,4 @@ export const manifest = {
       icon: "M2 8h4v4H2zM8 8h4v4H8zM14 8h4v4h-4zM6 10h2M12 10h2",
     },
   ],
-} as const satisfies FeatureManifest;
+} as const satisfies FolderManifest;

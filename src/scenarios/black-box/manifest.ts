@@ -1,6 +1,6 @@
-/** What the catalog lists of this feature before its code is loaded. */
+/** What the catalog lists of this folder before its code is loaded. */
 
-import type { FeatureManifest } from "#analysis/catalog.ts";
+import type { FolderManifest } from "#analysis/catalog.ts";
 
 export const manifest = {
   id: "black-box",
@@ -29,4 +29,4 @@ export const manifest = {
       icon: "M3 4v13h14M6 6v0M9 11v0M12 9v0M15 14v0",
     },
   ],
-} as const satisfies FeatureManifest;
+} as const satisfies FolderManifest;

@@ -1,12 +1,12 @@
 import { expect, test } from "vitest";
 import { exportRun } from "#analysis/exports/exports.ts";
 import { Run } from "#analysis/run/run.ts";
-import { loadFeatureFormat } from "#catalog/load-format.ts";
+import { loadFolderFormat } from "#catalog/load-format.ts";
 import { checkSpace, pointAt, SAMPLERS, search } from "#ml/samplers/index.ts";
 import { openRun } from "#testing/testkit/sim/open-run.ts";
 import { studyOf } from "./index.ts";
 
-const format = await loadFeatureFormat("trials-csv");
+const format = await loadFolderFormat("trials-csv");
 
 const auto = SAMPLERS.find(({ id }) => id === "auto");
 const SPACE = [

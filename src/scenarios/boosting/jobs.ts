@@ -1,6 +1,6 @@
 /** The data dialog's training, for a pool worker: the run of `mabeam train`, with its result and its model file. */
 
-import type { JobHost, JobRunner } from "#analysis/experiments/feature-job.ts";
+import type { JobHost, JobRunner } from "#analysis/experiments/job-runner.ts";
 import { runOptionsOf } from "#analysis/experiments/open-order.ts";
 import type { RunOrder } from "#analysis/experiments/order.ts";
 import { Run } from "#analysis/run/run.ts";

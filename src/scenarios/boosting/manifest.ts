@@ -1,6 +1,6 @@
 /** What the catalog lists of this feature before its code is loaded. */
 
-import type { FeatureManifest } from "#analysis/catalog.ts";
+import type { FolderManifest } from "#analysis/catalog.ts";
 
 export const manifest = {
   id: "boosting",
@@ -26,4 +26,4 @@ export const manifest = {
   pages: [
     { id: "boosting", title: "Boosting", hint: "Trees grown from shards", icon: "M4 17l6-14 6 14M7 10l3 7" },
   ],
-} as const satisfies FeatureManifest;
+} as const satisfies FolderManifest;

@@ -1,6 +1,6 @@
-/** What the catalog lists of this feature before its code is loaded. */
+/** What the catalog lists of this folder before its code is loaded. */
 
-import type { FeatureManifest } from "#analysis/catalog.ts";
+import type { FolderManifest } from "#analysis/catalog.ts";
 
 export const manifest = {
   id: "circuit-breaker",
@@ -22,4 +22,4 @@ export const manifest = {
     },
   ],
   pages: [{ id: "shops", title: "Shops", hint: "Each shop's connection pool and circuit breaker" }],
-} as const satisfies FeatureManifest;
+} as const satisfies FolderManifest;

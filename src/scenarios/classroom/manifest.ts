@@ -1,6 +1,6 @@
 /** What the catalog lists of this feature before its code is loaded. */
 
-import type { FeatureManifest } from "#analysis/catalog.ts";
+import type { FolderManifest } from "#analysis/catalog.ts";
 
 export const manifest = {
   id: "classroom",
@@ -11,4 +11,4 @@ export const manifest = {
     summary: "Lets students cast the agents' votes, and has the agents classify their drawings.",
   },
   scenarios: [],
-} as const satisfies FeatureManifest;
+} as const satisfies FolderManifest;

@@ -1,6 +1,6 @@
-/** What the catalog lists of this feature before its code is loaded. */
+/** What the catalog lists of this folder before its code is loaded. */
 
-import type { FeatureManifest } from "#analysis/catalog.ts";
+import type { FolderManifest } from "#analysis/catalog.ts";
 
 export const manifest = {
   id: "data-parallel",
@@ -35,4 +35,4 @@ export const manifest = {
       icon: "M3 5h4M3 10h14M3 15h4",
     },
   ],
-} as const satisfies FeatureManifest;
+} as const satisfies FolderManifest;

@@ -1,6 +1,6 @@
 /** What the catalog lists of this feature before its code is loaded. */
 
-import type { FeatureManifest } from "#analysis/catalog.ts";
+import type { FolderManifest } from "#analysis/catalog.ts";
 
 export const manifest = {
   id: "edge",
@@ -36,4 +36,4 @@ export const manifest = {
       icon: "M6 2.5h8v15H6zM9 14.5h2",
     },
   ],
-} as const satisfies FeatureManifest;
+} as const satisfies FolderManifest;

@@ -1,6 +1,6 @@
 /** What the catalog lists of this feature before its code is loaded. */
 
-import type { FeatureManifest } from "#analysis/catalog.ts";
+import type { FolderManifest } from "#analysis/catalog.ts";
 
 export const manifest = {
   id: "federated",
@@ -43,4 +43,4 @@ export const manifest = {
       icon: "M8 8h4v4H8zM3 3l5 5M17 3l-5 5M3 17l5-5M17 17l-5-5",
     },
   ],
-} as const satisfies FeatureManifest;
+} as const satisfies FolderManifest;

@@ -1,6 +1,6 @@
-/** What the catalog lists of this feature before its code is loaded. */
+/** What the catalog lists of this folder before its code is loaded. */
 
-import type { FeatureManifest } from "#analysis/catalog.ts";
+import type { FolderManifest } from "#analysis/catalog.ts";
 
 export const manifest = {
   id: "flaky-tests",
@@ -28,4 +28,4 @@ export const manifest = {
     },
   ],
   pages: [{ id: "test-runs", title: "Test runs", hint: "Each run of the test, and why some fail" }],
-} as const satisfies FeatureManifest;
+} as const satisfies FolderManifest;

@@ -1,6 +1,6 @@
 /** What the catalog lists of this feature before its code is loaded. */
 
-import type { FeatureManifest } from "#analysis/catalog.ts";
+import type { FolderManifest } from "#analysis/catalog.ts";
 
 export const manifest = {
   id: "kubernetes",
@@ -36,4 +36,4 @@ export const manifest = {
       icon: "M10 2.5l6.5 3.5v8L10 17.5 3.5 14V6zM3.5 6l6.5 3.5L16.5 6M10 9.5v8",
     },
   ],
-} as const satisfies FeatureManifest;
+} as const satisfies FolderManifest;

@@ -1,6 +1,6 @@
-/** What the catalog lists of this feature before its code is loaded. */
+/** What the catalog lists of this folder before its code is loaded. */
 
-import type { FeatureManifest } from "#analysis/catalog.ts";
+import type { FolderManifest } from "#analysis/catalog.ts";
 
 export const manifest = {
   id: "logical-clocks",
@@ -20,4 +20,4 @@ export const manifest = {
     },
   ],
   pages: [{ id: "clocks", title: "Clocks", hint: "Wall clocks and vector clocks" }],
-} as const satisfies FeatureManifest;
+} as const satisfies FolderManifest;

@@ -1,6 +1,6 @@
-/** What the catalog lists of this feature before its code is loaded. */
+/** What the catalog lists of this folder before its code is loaded. */
 
-import type { FeatureManifest } from "#analysis/catalog.ts";
+import type { FolderManifest } from "#analysis/catalog.ts";
 
 export const manifest = {
   id: "lost-messages",
@@ -44,4 +44,4 @@ export const manifest = {
     },
   ],
   pages: [{ id: "messages", title: "Messages", hint: "A protocol, one message at a time" }],
-} as const satisfies FeatureManifest;
+} as const satisfies FolderManifest;

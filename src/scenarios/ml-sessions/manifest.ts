@@ -1,6 +1,6 @@
 /** What the catalog lists of this feature before its code is loaded. */
 
-import type { FeatureManifest } from "#analysis/catalog.ts";
+import type { FolderManifest } from "#analysis/catalog.ts";
 
 export const manifest = {
   id: "ml-sessions",
@@ -34,4 +34,4 @@ export const manifest = {
       icon: "M3 5h4l4 5h6M3 10h8M3 15h4l4-5",
     },
   ],
-} as const satisfies FeatureManifest;
+} as const satisfies FolderManifest;

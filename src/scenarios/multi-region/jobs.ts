@@ -1,6 +1,6 @@
 /** The comparison's work for pool workers: one placement, on a given seed and inputs. */
 
-import type { JobRunner } from "#analysis/experiments/feature-job.ts";
+import type { JobRunner } from "#analysis/experiments/job-runner.ts";
 import { runOptionsOf } from "#analysis/experiments/open-order.ts";
 import { Run } from "#analysis/run/run.ts";
 import { assert } from "#beam/base/index.ts";

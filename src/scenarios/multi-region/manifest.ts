@@ -1,6 +1,6 @@
 /** What the catalog lists of this feature before its code is loaded. */
 
-import type { FeatureManifest } from "#analysis/catalog.ts";
+import type { FolderManifest } from "#analysis/catalog.ts";
 
 export const manifest = {
   id: "multi-region",
@@ -34,4 +34,4 @@ export const manifest = {
       icon: "M10 3a7 7 0 100 14 7 7 0 000-14zM3 10h14M10 3c-4 4-4 10 0 14 4-4 4-10 0-14",
     },
   ],
-} as const satisfies FeatureManifest;
+} as const satisfies FolderManifest;

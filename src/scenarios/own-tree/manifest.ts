@@ -1,6 +1,6 @@
-/** What the catalog lists of this feature before its code is loaded. */
+/** What the catalog lists of this folder before its code is loaded. */
 
-import type { FeatureManifest } from "#analysis/catalog.ts";
+import type { FolderManifest } from "#analysis/catalog.ts";
 
 export const manifest = {
   id: "own-tree",
@@ -28,4 +28,4 @@ export const manifest = {
       icon: "M8 3h4v4H8zM3 13h4v4H3zM13 13h4v4h-4zM10 7v3M5 13v-3h10v3",
     },
   ],
-} as const satisfies FeatureManifest;
+} as const satisfies FolderManifest;

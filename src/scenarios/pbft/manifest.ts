@@ -1,6 +1,6 @@
-/** What the catalog lists of this feature before its code is loaded. */
+/** What the catalog lists of this folder before its code is loaded. */
 
-import type { FeatureManifest } from "#analysis/catalog.ts";
+import type { FolderManifest } from "#analysis/catalog.ts";
 
 export const manifest = {
   id: "pbft",
@@ -28,4 +28,4 @@ export const manifest = {
       icon: "M10 3l7 7-7 7-7-7zM3 10h14M10 3v14",
     },
   ],
-} as const satisfies FeatureManifest;
+} as const satisfies FolderManifest;

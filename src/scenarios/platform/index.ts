@@ -1,4 +1,4 @@
-/** What other features use to make a scenario of the platform. */
+/** What other folders use to make a scenario of the platform. */
 
 import { manifest } from "./manifest.ts";
 

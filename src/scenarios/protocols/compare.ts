@@ -1,6 +1,6 @@
 /** One row of the comparison: the user's run, repeated under one protocol. */
 
-import type { JobHost } from "#analysis/experiments/feature-job.ts";
+import type { JobHost } from "#analysis/experiments/job-runner.ts";
 import type { Run } from "#analysis/run/run.ts";
 import type { ComparisonJob, ComparisonRow } from "#analysis/variants/protocol-comparison.ts";
 import { runVariant } from "#analysis/variants/run-variant.ts";

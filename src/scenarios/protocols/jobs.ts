@@ -1,6 +1,6 @@
-/** This feature's work for pool workers. */
+/** This folder's work for pool workers. */
 
-import type { JobRunner } from "#analysis/experiments/feature-job.ts";
+import type { JobRunner } from "#analysis/experiments/job-runner.ts";
 import type { ComparisonJob, ComparisonRow } from "#analysis/variants/protocol-comparison.ts";
 import { runComparisonJob } from "./compare.ts";
 

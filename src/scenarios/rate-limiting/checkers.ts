@@ -1,4 +1,4 @@
-/** The invariant of this feature. */
+/** The invariant of this folder. */
 
 import type { Checker } from "#beam/world/checkers/checker.ts";
 import { watch } from "#beam/world/checkers/watch.ts";

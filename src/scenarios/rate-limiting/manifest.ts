@@ -1,6 +1,6 @@
-/** What the catalog lists of this feature before its code is loaded. */
+/** What the catalog lists of this folder before its code is loaded. */
 
-import type { FeatureManifest } from "#analysis/catalog.ts";
+import type { FolderManifest } from "#analysis/catalog.ts";
 
 export const manifest = {
   id: "rate-limiting",
@@ -29,4 +29,4 @@ export const manifest = {
       icon: "M3 5h14M5 16v-5M10 16V8M15 16v-3",
     },
   ],
-} as const satisfies FeatureManifest;
+} as const satisfies FolderManifest;

@@ -1,6 +1,6 @@
 /** The roadmap's work for pool workers. */
 
-import type { JobRunner } from "#analysis/experiments/feature-job.ts";
+import type { JobRunner } from "#analysis/experiments/job-runner.ts";
 import { type Job, runJob } from "./measure/job.ts";
 import { recordPart } from "./story/record.ts";
 import type { StoryJob } from "./story/story.ts";

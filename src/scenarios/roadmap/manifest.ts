@@ -1,5 +1,5 @@
-/** What the catalog lists of this feature before its code is loaded. Its page is in `scenarios/roadmap/page/`. */
+/** What the catalog lists of this folder before its code is loaded. Its page is in `scenarios/roadmap/page/`. */
 
-import type { FeatureManifest } from "#analysis/catalog.ts";
+import type { FolderManifest } from "#analysis/catalog.ts";
 
-export const manifest = { id: "roadmap", title: "Roadmap", scenarios: [] } as const satisfies FeatureManifest;
+export const manifest = { id: "roadmap", title: "Roadmap", scenarios: [] } as const satisfies FolderManifest;

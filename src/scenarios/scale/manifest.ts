@@ -1,6 +1,6 @@
-/** What the catalog lists of this feature before its code is loaded. */
+/** What the catalog lists of this folder before its code is loaded. */
 
-import type { FeatureManifest } from "#analysis/catalog.ts";
+import type { FolderManifest } from "#analysis/catalog.ts";
 
 export const manifest = {
   id: "scale",
@@ -23,4 +23,4 @@ export const manifest = {
     { id: "districts", title: "Districts", hint: "The groups of linked processes under one supervisor" },
   ],
   unlistedScenarios: ["thousand-nodes"],
-} as const satisfies FeatureManifest;
+} as const satisfies FolderManifest;

@@ -1,6 +1,6 @@
 /** What the catalog lists of this feature before its code is loaded. */
 
-import type { FeatureManifest } from "#analysis/catalog.ts";
+import type { FolderManifest } from "#analysis/catalog.ts";
 
 export const manifest = {
   id: "security",
@@ -42,4 +42,4 @@ export const manifest = {
       icon: "M10 2.5l6 2.5v5c0 3.5-2.5 6-6 7.5-3.5-1.5-6-4-6-7.5V5z",
     },
   ],
-} as const satisfies FeatureManifest;
+} as const satisfies FolderManifest;

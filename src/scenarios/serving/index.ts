@@ -1,3 +1,3 @@
-/** What other features use to make a scenario that serves a model. */
+/** What other folders use to make a scenario that serves a model. */
 
 export { FEATURE as SERVING } from "./feature.ts";

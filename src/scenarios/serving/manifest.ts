@@ -1,6 +1,6 @@
 /** What the catalog lists of this feature before its code is loaded. */
 
-import type { FeatureManifest } from "#analysis/catalog.ts";
+import type { FolderManifest } from "#analysis/catalog.ts";
 
 export const manifest = {
   id: "serving",
@@ -52,4 +52,4 @@ export const manifest = {
       unlistedIn: ["platform", "tuning-day"],
     },
   ],
-} as const satisfies FeatureManifest;
+} as const satisfies FolderManifest;

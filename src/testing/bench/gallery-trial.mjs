@@ -8,7 +8,7 @@ import { LISTED } from "#catalog/gallery.ts";
 import { SUMMARIES } from "#catalog/summaries.ts";
 import { findSpecBrowser, launchArguments, withoutCostlyFeatures } from "../../../tools/browser.mjs";
 import { dist, ensureBuilt } from "../../../tools/build/build.mjs";
-import { openGallery } from "../../../tools/generate/topics.mjs";
+import { openGallery } from "../../../tools/generate/open-scenario.mjs";
 import { ensureInstalled } from "../../../tools/install.mjs";
 import { serve } from "../../../tools/static-server.mjs";
 

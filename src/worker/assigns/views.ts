@@ -317,7 +317,7 @@ export interface ProcessRow {
   readonly restarts: number;
 }
 
-/** A feature adds its own views by declaration merging. */
+/** A scenario folder adds its own views by declaration merging. */
 export interface AssignsByView {
   readonly run: RunAssigns;
   readonly timeline: TimelineAssigns;

@@ -13,8 +13,8 @@ import type { Action } from "#beam/world/input.ts";
 import type { EventRow } from "../assigns/events.ts";
 import { namesOf } from "./names.ts";
 
-/** The topic of an event, by the first part of its name. Any other part is its own topic. */
-const TOPICS: ReadonlyMap<string, string> = new Map(
+/** The category of an event, by the first part of its name. Any other part is its own category. */
+const CATEGORIES: ReadonlyMap<string, string> = new Map(
   Object.entries({
     Supervision: ["otp"],
     Proposals: ["variables", "protocol", "coordination"],
@@ -24,12 +24,12 @@ const TOPICS: ReadonlyMap<string, string> = new Map(
     Membership: ["membership", "detector"],
     Health: ["health", "alerts"],
     Services: ["service", "config", "registry", "event_store", "telemetry", "circuit", "hot_call"],
-  }).flatMap(([topic, parts]) => parts.map((part) => [part, topic])),
+  }).flatMap(([category, parts]) => parts.map((part) => [part, category])),
 );
 
-export function topicOf({ name }: DomainEvent): string {
+export function categoryOf({ name }: DomainEvent): string {
   const [part = ""] = name.split(".");
-  return TOPICS.get(part) ?? `${part.charAt(0).toUpperCase()}${part.slice(1).replaceAll("_", " ")}`;
+  return CATEGORIES.get(part) ?? `${part.charAt(0).toUpperCase()}${part.slice(1).replaceAll("_", " ")}`;
 }
 
 const NO_PARTIES = { actor: null, peer: null, cause: null };
@@ -46,7 +46,7 @@ export function domainRow(run: Run, event: DomainEvent, level: Level, names?: Va
     id: eventIdText(node, seq),
     atUs,
     node: nodeName(node),
-    kind: topicOf(event),
+    kind: categoryOf(event),
     text,
     ...NO_PARTIES,
   };

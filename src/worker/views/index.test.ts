@@ -1,7 +1,7 @@
 // A feature's addition to a view is fetched only once both the feature and the view are in use.
 
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import { FEATURE_VIEWS } from "#catalog/generated/views.ts";
+import { FOLDER_VIEWS } from "#catalog/generated/views.ts";
 
 const fetched = [];
 const network = { isUp: true };
@@ -23,7 +23,7 @@ let copies = 0;
 const freshViews = () => import(/* @vite-ignore */ `${import.meta.dirname}/index.ts?copy=${++copies}`);
 
 beforeEach(() => {
-  vi.spyOn(FEATURE_VIEWS, "pages/overview", "get").mockReturnValue(PLATFORM);
+  vi.spyOn(FOLDER_VIEWS, "pages/overview", "get").mockReturnValue(PLATFORM);
   fetched.length = 0;
   network.isUp = true;
 });

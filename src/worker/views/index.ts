@@ -1,10 +1,10 @@
 /**
- * The live views by name: those of the host, the pages and the features. Each is fetched when it is first mounted. A
- * feature may also add assigns to another's view, in the runs that it is part of.
+ * The live views by name: those of the host, the pages and the scenario folders. Each is fetched when it is first mounted.
+ * A folder may also add assigns to another's view, in the runs that it is part of.
  */
 
 import { listExtenders, type RunOutline } from "#catalog/folders.ts";
-import { FEATURE_VIEWS } from "#catalog/generated/views.ts";
+import { FOLDER_VIEWS } from "#catalog/generated/views.ts";
 import type { ViewName } from "../assigns/views.ts";
 import type { LiveView, ViewExtension, ViewLoaders } from "../live-view.ts";
 import { loadCode } from "../load-code.ts";
@@ -28,7 +28,7 @@ const HOST_VIEWS: ViewLoaders = {
 const LOADERS: ViewLoaders = Object.assign(
   {},
   HOST_VIEWS,
-  ...Object.values(FEATURE_VIEWS).map(({ views }) => views),
+  ...Object.values(FOLDER_VIEWS).map(({ views }) => views),
 );
 
 const loaded = new Map<ViewName, Create>([
@@ -39,10 +39,10 @@ const loaded = new Map<ViewName, Create>([
 /** The views that are loaded or being fetched. */
 const wantedViews = new Set<ViewName>(loaded.keys());
 
-/** By feature of any run so far, then by view. An extension is fetched once both its feature and its view are wanted. */
+/** By folder of any run so far, then by view. An extension is fetched once both its folder and its view are wanted. */
 const extensions = new Map<string, Map<string, () => ViewExtension<ViewName>>>();
 
-/** Each feature's declaration of its telemetry, which is fetched with the extensions of the views that use it. */
+/** Each folder's declaration of its telemetry, which is fetched with the extensions of the views that use it. */
 const declarations = new Map<string, DeclareTelemetry>();
 
 const TELEMETRY_VIEWS: readonly ViewName[] = ["telemetry", "inspector"];
@@ -70,7 +70,7 @@ export function createView(name: ViewName): LiveView<ViewName> | undefined {
   };
 }
 
-/** Fetches the code of a view, with what features add to it; undefined when it is there already. */
+/** Fetches the code of a view, with what folders add to it; undefined when it is there already. */
 export function loadView(name: ViewName): Promise<void> | undefined {
   const load = LOADERS[name];
   if (loaded.has(name) || load === undefined) return undefined;
@@ -86,7 +86,7 @@ export function loadView(name: ViewName): Promise<void> | undefined {
   );
 }
 
-/** Fetches what the features of a run add to the views in use. Called before it is opened. */
+/** Fetches what the folders of a run add to the views in use. Called before it is opened. */
 export async function loadViewExtensions(run: RunOutline): Promise<void> {
   const folders = listExtenders(run);
   for (const folder of folders) if (!extensions.has(folder)) extensions.set(folder, new Map());
@@ -96,9 +96,9 @@ export async function loadViewExtensions(run: RunOutline): Promise<void> {
 async function loadExtensions(folders: readonly string[], views: readonly ViewName[]): Promise<void> {
   const loading = folders.flatMap((folder) =>
     views.map(async (name) => {
-      const declare = TELEMETRY_VIEWS.includes(name) && FEATURE_VIEWS[folder]?.telemetry;
+      const declare = TELEMETRY_VIEWS.includes(name) && FOLDER_VIEWS[folder]?.telemetry;
       if (declare) declarations.set(folder, await loadCode(declare));
-      const load = FEATURE_VIEWS[folder]?.extensions?.[name];
+      const load = FOLDER_VIEWS[folder]?.extensions?.[name];
       if (load !== undefined)
         extensions
           .get(folder)

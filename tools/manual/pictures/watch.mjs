@@ -1,5 +1,5 @@
 // The pictures of the guides on watching, tuning and breaking a cluster.
-import { choose, pressPrimary, primaryButton, skipAhead } from "../../generate/topics.mjs";
+import { choose, pressPrimary, primaryButton, skipAhead } from "../../generate/open-scenario.mjs";
 
 const SMALL_RUN = "#/run/supervision-basics?t=0.1";
 

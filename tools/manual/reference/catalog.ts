@@ -7,7 +7,7 @@ import { CORE_ACTIONS } from "../../../src/beam/world/faults/core-actions.ts";
 import type { ParameterSpec, Scenario } from "../../../src/beam/world/scenario.ts";
 import { ALL_ACTIONS } from "../../../src/catalog/actions.ts";
 import { ALL_FORMATS } from "../../../src/catalog/export-formats.ts";
-import { featureOf } from "../../../src/catalog/folders.ts";
+import { folderOf } from "../../../src/catalog/folders.ts";
 import { CRITERION_BUG_LISTS } from "../../../src/catalog/generated/criterion-bugs.ts";
 import { PLATFORM_FEATURES } from "../../../src/catalog/generated/features.ts";
 import { SCENARIO_LISTS } from "../../../src/catalog/generated/scenarios.ts";
@@ -121,9 +121,9 @@ export function invariantsPage(): string {
     const checker = checkers.find((one) => one.id === id);
     const title = ensure(checker?.title ?? convergence[id], `a seeded bug names the unknown checker ${id}`);
     const numbers = new Set(bugs.flatMap(({ invariant }) => invariant.match(/\b[A-Z]\d+\b/g) ?? []));
-    const folder = featureOf(bugs[0]?.scenario ?? "");
+    const folder = folderOf(bugs[0]?.scenario ?? "");
     return {
-      topic: checker === undefined ? "The healthy phase of a campaign" : folder,
+      heading: checker === undefined ? "The healthy phase of a campaign" : folder,
       cells: [
         [...numbers].join(", "),
         title,
@@ -133,15 +133,15 @@ export function invariantsPage(): string {
       ],
     };
   });
-  const sections = groupsOf(rows, ({ topic = "other" }) => topic).sort(([a], [b]) => (a < b ? -1 : 1));
+  const sections = groupsOf(rows, ({ heading = "other" }) => heading).sort(([a], [b]) => (a < b ? -1 : 1));
   const byNumber = ([a = ""]: string[], [b = ""]: string[]): number =>
     a.localeCompare(b, "en", { numeric: true });
   const head = ["number", "invariant", "checker", "source", "seeded bugs"];
   return blocks(
     "# Invariants",
     "They are grouped by the scenario or feature in which their [seeded bugs](docs/reference/seeded-bugs.md) are found. The numbers are those used in the source.",
-    sections.map(([topic, some]) =>
-      blocks(`## ${topic}`, table(head, some.map(({ cells }) => cells).sort(byNumber))),
+    sections.map(([heading, some]) =>
+      blocks(`## ${heading}`, table(head, some.map(({ cells }) => cells).sort(byNumber))),
     ),
   );
 }

@@ -1,4 +1,4 @@
-/** English sentences for the events of OTP and the platform. Those of a feature are in its own folder. */
+/** English sentences for the events of OTP and the platform. A scenario folder has those of its own events. */
 
 import type { EventMessages } from "#beam/world/messages.ts";
 import { AGENTS_MESSAGES } from "./agents.ts";

@@ -2,7 +2,7 @@
 
 import { EXPORT_FORMATS, type FormatFacts, MODEL_FORMATS } from "#analysis/exports/formats.ts";
 import { loadAddToChapter } from "#catalog/course/add-to-chapter.ts";
-import { OF_FEATURES } from "#catalog/export-formats.ts";
+import { OF_FOLDERS } from "#catalog/export-formats.ts";
 import { hasOwnTeam } from "#catalog/folders.ts";
 import { loadCode } from "#worker/load-code.ts";
 import type { MenuEntry, MenuGroup } from "../../parts/aria/menu.tsx";
@@ -77,8 +77,8 @@ export function shareGroups(session: Session): readonly MenuGroup[] {
   const isDisabled = run === undefined;
   const { trainsModel, features } = run ?? {};
   const modelFormats = [
-    ...OF_FEATURES.filter(
-      ({ isModel, feature }) => isModel === true && features?.some(({ id }) => id === feature),
+    ...OF_FOLDERS.filter(
+      ({ isModel, folder }) => isModel === true && features?.some(({ id }) => id === folder),
     ),
     ...MODEL_FORMATS,
   ];
@@ -100,7 +100,7 @@ export function shareGroups(session: Session): readonly MenuGroup[] {
   const saveWhole: Save = () => saveRun(session, "journal", true);
   const withPrivate = saving("Journal with private files", `Also contains ${privateFiles}`, saveWhole);
   const exports = [
-    ...OF_FEATURES.filter(({ isOfOwnTeam }) => isOfOwnTeam && hasOwnTeam(run)).map(exporting),
+    ...OF_FOLDERS.filter(({ isOfOwnTeam }) => isOfOwnTeam && hasOwnTeam(run)).map(exporting),
     ...EXPORT_FORMATS.flatMap((format) => [
       exporting(format),
       ...(format.id === "journal" && privateFiles !== "" ? [withPrivate] : []),

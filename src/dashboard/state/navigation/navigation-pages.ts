@@ -12,7 +12,7 @@ export interface NavigationPage {
   readonly icon: string;
   /** It opens on the first. */
   readonly pageIds: readonly PageId[];
-  /** Not a page that a feature adds. */
+  /** Not a page that a scenario folder adds. */
   readonly isStandard: boolean;
   /** A page that the user's own team or system does not use. It is behind More, unless it is open. */
   readonly isFolded?: boolean;

@@ -4,7 +4,7 @@ import { ok, type Result } from "#beam/base/index.ts";
 import { fileNameOf } from "#beam/world/attachments.ts";
 import { belongsToFile, type Parameters } from "#beam/world/scenario.ts";
 import { loadLabLibrary } from "#catalog/course/tools.ts";
-import { featureOf, findCatalogId, hasOwnTeam } from "#catalog/folders.ts";
+import { findCatalogId, folderOf, hasOwnTeam } from "#catalog/folders.ts";
 import { DEFAULT_SCENARIO } from "#catalog/provided.ts";
 import { definesAgents, isElixirFile, runsOnPlatform } from "#elixir/project/files.ts";
 import { attach } from "#worker/attachments/attach.ts";
@@ -128,7 +128,7 @@ export async function runDraft(session: Session, { fileName, text }: UserCode): 
   // An edit may have changed the parameters of the user's own scenario, but not those of a built-in one, such as its data.
   const isBuiltOn =
     run?.scenario === scenario &&
-    featureOf(findCatalogId({ scenario, parameters: { [CODE_PARAMETER]: reference } })) !== undefined;
+    folderOf(findCatalogId({ scenario, parameters: { [CODE_PARAMETER]: reference } })) !== undefined;
   // The data of the learning agents does not suit a user's own.
   const inherits = isBuiltOn && (!seemsToHaveTeam({ fileName, text }) || hasOwnTeam(run));
   const kept = (inherits && specOfHash(session.linkHash(), runStore)?.parameters) || {};

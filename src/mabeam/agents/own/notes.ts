@@ -8,22 +8,22 @@ import { listResultFailures, type MeasuredCluster } from "./model-results.ts";
 
 const NOTES_MAX = 5;
 
-type Note = readonly [topic: string, text: string, atUs: number];
+type Note = readonly [key: string, text: string, atUs: number];
 
-/** Each node's first note on each topic. */
+/** Each node's first note with each key. */
 const NOTES: ObservationLog = {
   name: "agent_notes",
   keysKept: 1,
   reduce(summary, fact, atUs) {
-    const [notes, [topic, text]] = [(summary ?? []) as readonly Note[], fact as readonly [string, string]];
-    const isNew = notes.length < NOTES_MAX && notes.every(([other]) => other !== topic);
-    return isNew ? [...notes, [topic, text, atUs]] : notes;
+    const [notes, [key, text]] = [(summary ?? []) as readonly Note[], fact as readonly [string, string]];
+    const isNew = notes.length < NOTES_MAX && notes.every(([other]) => other !== key);
+    return isNew ? [...notes, [key, text, atUs]] : notes;
   },
 };
 
-/** Of several notes with one topic, such as the same mistake in each agent of a kind, only the first is kept. */
-export function recordNote(ctx: Context, topic: string, text: string): void {
-  ctx.observe(NOTES, 0, [topic, text]);
+/** Of several notes with one key, such as the same mistake in each agent of a kind, only the first is kept. */
+export function recordNote(ctx: Context, key: string, text: string): void {
+  ctx.observe(NOTES, 0, [key, text]);
 }
 
 /** The run's notes so far, as plain text: the first few on the agents' callbacks, and then those on results that have failed. */
@@ -31,6 +31,6 @@ export function readTeamNotes(world: MeasuredCluster): readonly string[] {
   const notes = readObservations<readonly Note[]>(world.nodes, NOTES, 0)
     .flat()
     .toSorted((a, b) => a[2] - b[2]);
-  const firsts = notes.filter(([topic], at) => notes.findIndex(([other]) => other === topic) === at);
+  const firsts = notes.filter(([key], at) => notes.findIndex(([other]) => other === key) === at);
   return [...firsts.slice(0, NOTES_MAX).map(([, text]) => text), ...listResultFailures(world)];
 }

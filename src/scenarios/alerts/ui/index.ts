@@ -1,8 +1,8 @@
-/** This feature's page, and what it adds to the telemetry page, loaded on demand. */
+/** This folder's page, and what it adds to the telemetry page, loaded on demand. */
 
-import type { FeaturePages } from "#dashboard/page.ts";
+import type { FolderPages } from "#dashboard/page.ts";
 
-export const PAGES: FeaturePages = {
+export const PAGES: FolderPages = {
   pages: { alarms: () => import("./alarms-page.tsx") },
   extensions: { telemetry: () => import("./incident-extension.tsx") },
 };

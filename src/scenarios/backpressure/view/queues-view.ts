@@ -25,7 +25,7 @@ export function createQueuesView(): LiveView<"queues"> {
     name: "queues",
     render(run) {
       const last = run.samples.at(-1);
-      // `Sample.custom` holds lanes only in this feature's scenarios.
+      // `Sample.custom` holds lanes only in this folder's scenarios.
       if (last !== seen && manifest.scenarios.some(({ id }) => id === run.world.scenario.id)) {
         seen = last;
         curves = curvesOf(run.samples);

@@ -1,8 +1,8 @@
 /** The subcommands that train a model on a CSV file and apply it to another. */
 
-import type { FeatureCommand } from "#api/node/feature-command.ts";
+import type { FolderCommand } from "#api/node/folder-command.ts";
 
-export const COMMANDS: readonly FeatureCommand[] = [
+export const COMMANDS: readonly FolderCommand[] = [
   {
     name: "train",
     summary: "train a model on a CSV or .xlsx file, report its scores and write it",

@@ -1,7 +1,7 @@
 /** `predict MODEL FILE`: the rows of a CSV file with a model's predictions. */
 
-import type { FeatureCommandBody } from "#api/node/feature-command.ts";
 import { outputPath } from "#api/node/files.ts";
+import type { FolderCommandBody } from "#api/node/folder-command.ts";
 import { fail, note, type ParsedOptions, parseOptions } from "#api/node/subcommand.ts";
 import { LINE_OPTIONS, parseReadingChoice } from "#api/node/table-text.ts";
 import { err, ok, pluralize, type Result } from "#beam/base/index.ts";
@@ -47,7 +47,7 @@ the target.
 
 Exit code 0 when every row was written, 1 when writing failed, 2 for a usage error or a file that cannot be read.`;
 
-export const predictCommand: FeatureCommandBody = {
+export const predictCommand: FolderCommandBody = {
   usage: USAGE,
   async run(args) {
     const spec = {

@@ -3,8 +3,8 @@
 import { basename } from "node:path";
 import { outcomesOf } from "#analysis/run/input-outcomes.ts";
 import type { Run } from "#analysis/run/run.ts";
-import type { CommandContext, FeatureCommandBody } from "#api/node/feature-command.ts";
 import { outputPath } from "#api/node/files.ts";
+import type { CommandContext, FolderCommandBody } from "#api/node/folder-command.ts";
 import { startLine } from "#api/node/progress.ts";
 import { parseSettings, type RunPlan } from "#api/node/run-options.ts";
 import { fail, note, type ParsedOptions, parseOptions } from "#api/node/subcommand.ts";
@@ -81,7 +81,7 @@ const OPTIONS = {
   takesScenario: true,
 };
 
-export const trainCommand: FeatureCommandBody = {
+export const trainCommand: FolderCommandBody = {
   usage: USAGE,
   async run(args, cli) {
     const parsed = parseOptions(args, OPTIONS);
@@ -180,7 +180,7 @@ async function deliver(
   const reading = readBoosting(nodes) as BoostingReading;
   // The files come first: a reader of the report may close the pipe.
   for (const [path, format] of outputs) {
-    const file = exportOf(run, (await cli.loadFeatureFormat(format)) ?? format);
+    const file = exportOf(run, (await cli.loadFolderFormat(format)) ?? format);
     if (!file.ok) throw new Error(file.error);
     await writeAtomically(path, [file.value.bytes ?? file.value.text]);
   }

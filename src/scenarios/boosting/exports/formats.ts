@@ -1,8 +1,8 @@
 /** The export of the trained model as a model file. */
 
-import type { FeatureFormat } from "#analysis/exports/formats.ts";
+import type { FolderFormat } from "#analysis/exports/formats.ts";
 
-export const FORMATS: readonly FeatureFormat[] = [
+export const FORMATS: readonly FolderFormat[] = [
   {
     id: "model",
     title: "Model, JSON",

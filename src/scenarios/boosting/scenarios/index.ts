@@ -11,7 +11,7 @@ const preset = platformPreset({
   summary: summaryIn(manifest, "boosting"),
   features: [FEATURE],
   defaults: { nodes: 3, learningRate: 0.1, trialEveryTasks: 0, levelMs: 0 },
-  // The agents' neural network goes on learning, but is not the topic.
+  // The agents' neural network goes on learning, but is not the subject.
   defaultsAlone: { taskEveryMs: 5_000 },
   campaignParameters: { trialEveryTasks: 0, taskEveryMs: 5_000 },
 });

@@ -1,8 +1,8 @@
 /** This feature's page and its part of the data dialog, loaded on demand. */
 
-import type { FeaturePages } from "#dashboard/page.ts";
+import type { FolderPages } from "#dashboard/page.ts";
 
-export const PAGES: FeaturePages = {
+export const PAGES: FolderPages = {
   pages: { boosting: () => import("./boosting-page.tsx") },
   extensions: { data: () => import("./data/data-extension.tsx") },
   extendsEveryRun: true,

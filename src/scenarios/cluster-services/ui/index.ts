@@ -1,8 +1,8 @@
-/** This feature's pages, loaded on demand. */
+/** This folder's pages, loaded on demand. */
 
-import type { FeaturePages } from "#dashboard/page.ts";
+import type { FolderPages } from "#dashboard/page.ts";
 
-export const PAGES: FeaturePages = {
+export const PAGES: FolderPages = {
   pages: {
     failover: () => import("./failover-page.tsx"),
     cluster: () => import("./cluster-page.tsx"),

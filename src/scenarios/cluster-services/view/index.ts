@@ -1,8 +1,8 @@
-/** The worker's side of this feature's page, loaded on demand. */
+/** The worker's side of this folder's page, loaded on demand. */
 
-import type { FeatureViews } from "#worker/live-view.ts";
+import type { FolderViews } from "#worker/live-view.ts";
 
-export const VIEWS: FeatureViews = {
+export const VIEWS: FolderViews = {
   views: {
     failover: async () => (await import("./failover-view.ts")).createFailoverView,
     cluster: async () => (await import("./cluster-view.ts")).createClusterView,

@@ -1,8 +1,8 @@
 /** The worker's side of this feature's pages, loaded on demand. */
 
-import type { FeatureViews } from "#worker/live-view.ts";
+import type { FolderViews } from "#worker/live-view.ts";
 
-export const VIEWS: FeatureViews = {
+export const VIEWS: FolderViews = {
   views: {
     "compute-market": async () => (await import("./economy-views.ts")).createComputeMarketView,
     marketplace: async () => (await import("./economy-views.ts")).createMarketplaceView,

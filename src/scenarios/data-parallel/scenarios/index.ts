@@ -1,4 +1,4 @@
-/** The scenarios of this feature. */
+/** The scenarios of this folder. */
 
 import { type Scenario, withMessages } from "#beam/world/scenario.ts";
 import { en } from "../text/en.ts";

@@ -1,8 +1,8 @@
 /** The subcommand that compares training with and without voting. */
 
-import type { FeatureCommand } from "#api/node/feature-command.ts";
+import type { FolderCommand } from "#api/node/folder-command.ts";
 
-export const COMMANDS: readonly FeatureCommand[] = [
+export const COMMANDS: readonly FolderCommand[] = [
   {
     name: "study",
     summary: "compare training with and without learning-rate voting over many seeds",

@@ -7,7 +7,7 @@
 import type { Run } from "#analysis/run/run.ts";
 import { runVariant } from "#analysis/variants/run-variant.ts";
 import { type Variation, varyRun } from "#analysis/variants/variation.ts";
-import type { FeatureCommandBody } from "#api/node/feature-command.ts";
+import type { FolderCommandBody } from "#api/node/folder-command.ts";
 import { startProgress } from "#api/node/progress.ts";
 import { readResources } from "#api/node/resources.ts";
 import type { Configured } from "#api/node/run-options.ts";
@@ -38,7 +38,7 @@ const OPTIONS = {
 };
 const NO_TRIALS = { kind: "parameter", name: "trialEveryTasks", value: 0 } as const;
 
-export const studyCommand: FeatureCommandBody = {
+export const studyCommand: FolderCommandBody = {
   usage: USAGE,
   async run(args, cli) {
     const parsed = parseOptions(args, OPTIONS);

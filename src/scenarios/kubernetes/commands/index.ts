@@ -1,8 +1,8 @@
 /** The subcommand that prints Kubernetes manifests. */
 
-import type { FeatureCommand } from "#api/node/feature-command.ts";
+import type { FolderCommand } from "#api/node/folder-command.ts";
 
-export const COMMANDS: readonly FeatureCommand[] = [
+export const COMMANDS: readonly FolderCommand[] = [
   {
     name: "manifests",
     summary: "print the Kubernetes manifests of the kubernetes scenario",

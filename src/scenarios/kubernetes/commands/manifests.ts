@@ -1,6 +1,6 @@
 /** `manifests`: prints the Kubernetes objects for the settings of the `kubernetes` scenario. */
 
-import type { FeatureCommandBody } from "#api/node/feature-command.ts";
+import type { FolderCommandBody } from "#api/node/folder-command.ts";
 import { parseSettings } from "#api/node/run-options.ts";
 import { fail, parseOptions } from "#api/node/subcommand.ts";
 import { resolveParameters } from "#beam/world/scenario.ts";
@@ -14,7 +14,7 @@ Prints a headless Service, a StatefulSet, a PodDisruptionBudget and a Horizontal
   --set NAME=VALUE  a parameter of the kubernetes scenario, e.g. nodes=9,maxUnavailable=2
   --image NAME      your container image (default: the placeholder ${PLACEHOLDER_IMAGE})`;
 
-export const manifestsCommand: FeatureCommandBody = {
+export const manifestsCommand: FolderCommandBody = {
   usage: USAGE,
   async run(args, cli) {
     const parsed = parseOptions(args, { values: ["image"], lists: ["set"], flags: [] });

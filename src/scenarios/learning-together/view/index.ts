@@ -1,7 +1,7 @@
 /** What this feature adds to the Agents view, loaded on demand. */
 
-import type { FeatureViews } from "#worker/live-view.ts";
+import type { FolderViews } from "#worker/live-view.ts";
 
-export const VIEWS: FeatureViews = {
+export const VIEWS: FolderViews = {
   extensions: { agents: async () => (await import("./agents-extension.ts")).createAgentsExtension },
 };

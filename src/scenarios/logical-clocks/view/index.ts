@@ -1,7 +1,7 @@
-/** The worker's side of this feature's page, loaded on demand. */
+/** The worker's side of this folder's page, loaded on demand. */
 
-import type { FeatureViews } from "#worker/live-view.ts";
+import type { FolderViews } from "#worker/live-view.ts";
 
-export const VIEWS: FeatureViews = {
+export const VIEWS: FolderViews = {
   views: { clocks: async () => (await import("./clocks-view.ts")).createClocksView },
 };

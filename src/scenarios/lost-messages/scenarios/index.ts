@@ -1,4 +1,4 @@
-/** The scenarios of this feature. Every message takes the same time, so a run is the same for every seed. */
+/** The scenarios of this folder. Every message takes the same time, so a run is the same for every seed. */
 
 import { summaryIn } from "#analysis/catalog.ts";
 import type { Module } from "#beam/kernel/index.ts";

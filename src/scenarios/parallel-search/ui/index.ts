@@ -1,5 +1,5 @@
-/** What this feature adds to the Tuning page, loaded on demand. */
+/** What this folder adds to the Tuning page, loaded on demand. */
 
-import type { FeaturePages } from "#dashboard/page.ts";
+import type { FolderPages } from "#dashboard/page.ts";
 
-export const PAGES: FeaturePages = { extensions: { tuning: () => import("./search-extension.tsx") } };
+export const PAGES: FolderPages = { extensions: { tuning: () => import("./search-extension.tsx") } };

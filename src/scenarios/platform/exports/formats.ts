@@ -1,8 +1,8 @@
 /** Declares the CSV export of the state fields of a user's own agents. */
 
-import type { FeatureFormat } from "#analysis/exports/formats.ts";
+import type { FolderFormat } from "#analysis/exports/formats.ts";
 
-export const FORMATS: readonly FeatureFormat[] = [
+export const FORMATS: readonly FolderFormat[] = [
   {
     id: "agents-csv",
     title: "Your agents, CSV",

@@ -1,4 +1,4 @@
-/** The scenarios of this feature. */
+/** The scenarios of this folder. */
 
 import type { Scenario } from "#beam/world/scenario.ts";
 import { platform } from "./platform.ts";

@@ -1,7 +1,7 @@
 /** This feature's card on the Events page, loaded on demand. */
 
-import type { FeaturePages } from "#dashboard/page.ts";
+import type { FolderPages } from "#dashboard/page.ts";
 
-export const PAGES: FeaturePages = {
+export const PAGES: FolderPages = {
   extensions: { events: () => import("./events-extension.tsx") },
 };

@@ -1,7 +1,7 @@
-/** This feature's rows of the Telemetry page, loaded on demand. */
+/** This folder's rows of the Telemetry page, loaded on demand. */
 
-import type { FeatureViews } from "#worker/live-view.ts";
+import type { FolderViews } from "#worker/live-view.ts";
 
-export const VIEWS: FeatureViews = {
+export const VIEWS: FolderViews = {
   telemetry: async () => (await import("./telemetry.ts")).declareTelemetry,
 };

@@ -1,7 +1,7 @@
-/** This feature's page, loaded on demand. */
+/** This folder's page, loaded on demand. */
 
-import type { FeaturePages } from "#dashboard/page.ts";
+import type { FolderPages } from "#dashboard/page.ts";
 
-export const PAGES: FeaturePages = {
+export const PAGES: FolderPages = {
   pages: { python: () => import("./python-page.tsx"), policy: () => import("./policy-page.tsx") },
 };

@@ -1,4 +1,4 @@
-/** English sentences for the events of this feature. */
+/** English sentences for the events of this folder. */
 
 import type { MessagesFor } from "#beam/world/messages.ts";
 import type { GATEWAY_EVENTS } from "../model/gateway.ts";

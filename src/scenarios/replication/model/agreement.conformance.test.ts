@@ -12,7 +12,7 @@ import { readReplica } from "./replica-state.ts";
 
 const MEMBERS = [0, 1, 2, 3, 4];
 
-const LAB = {
+const FUNCTIONS = {
   *buy(ctx: Context, office: string, request: string) {
     const answer = yield* tryCall(ctx, office, ["sell", request], Number.POSITIVE_INFINITY);
     ctx.emit("told", [request, answer.ok ? answer.value : "closed"]);
@@ -33,7 +33,15 @@ class Offices extends ServiceCluster {
   constructor(protocol: ProtocolName, { stock = 40, seed = 7, ...options }: Options = {}) {
     const children = [replicaChild(protocol, { members: MEMBERS, stock })];
     const modules = REPLICA_MODULES;
-    super({ seed, size: MEMBERS.length, modules, children, functions: LAB, intensity: 100, ...options });
+    super({
+      seed,
+      size: MEMBERS.length,
+      modules,
+      children,
+      functions: FUNCTIONS,
+      intensity: 100,
+      ...options,
+    });
     this.protocol = protocol;
     this.pass(2 * SECOND_US);
   }
@@ -83,7 +91,7 @@ describe.each(PROTOCOL_NAMES)("%s", (protocol) => {
       size: 1,
       modules: REPLICA_MODULES,
       children,
-      functions: LAB,
+      functions: FUNCTIONS,
     });
     world.pass(2 * SECOND_US);
     for (const request of ["a", "b", "c"]) world.ask(0, "buy", protocol, request);

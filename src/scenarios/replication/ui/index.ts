@@ -1,8 +1,8 @@
-/** The pages of this feature, and what it adds to the consensus page, loaded on demand. */
+/** The pages of this folder, and what it adds to the consensus page, loaded on demand. */
 
-import type { FeaturePages } from "#dashboard/page.ts";
+import type { FolderPages } from "#dashboard/page.ts";
 
-export const PAGES: FeaturePages = {
+export const PAGES: FolderPages = {
   pages: {
     seats: () => import("./seats-page.tsx"),
     "two-phase-commit": () => import("./commit-page.tsx"),

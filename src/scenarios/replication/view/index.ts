@@ -1,8 +1,8 @@
-/** The views of this feature, and what it adds to the consensus view, loaded on demand. */
+/** The views of this folder, and what it adds to the consensus view, loaded on demand. */
 
-import type { FeatureViews } from "#worker/live-view.ts";
+import type { FolderViews } from "#worker/live-view.ts";
 
-export const VIEWS: FeatureViews = {
+export const VIEWS: FolderViews = {
   views: {
     seats: async () => (await import("./replica-views.ts")).createSeatsView,
     "two-phase-commit": async () => (await import("./replica-views.ts")).createCommitView,

@@ -1,8 +1,8 @@
 /** The subcommand that measures the roadmap's criteria. */
 
-import type { FeatureCommand } from "#api/node/feature-command.ts";
+import type { FolderCommand } from "#api/node/folder-command.ts";
 
-export const COMMANDS: readonly FeatureCommand[] = [
+export const COMMANDS: readonly FolderCommand[] = [
   {
     name: "roadmap",
     summary: "measure the roadmap's success criteria on the platform at a stage",

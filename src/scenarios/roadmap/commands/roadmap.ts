@@ -2,7 +2,7 @@
 
 import { availableParallelism } from "node:os";
 import type { JobOutcome } from "#analysis/experiments/order.ts";
-import type { CommandContext, FeatureCommandBody } from "#api/node/feature-command.ts";
+import type { CommandContext, FolderCommandBody } from "#api/node/folder-command.ts";
 import { NATS_OPTIONS, type NatsServer, natsServerOf, natsUsage } from "#api/node/nats-options.ts";
 import { startProgress } from "#api/node/progress.ts";
 import { fail, note, noteUnused, parseOptions, wholeNumbers } from "#api/node/subcommand.ts";
@@ -39,7 +39,7 @@ one gave no value; met is then false. A row's defects are the seeded bugs that m
 
 Exit code 0 when everything was measured, whether or not the criteria are met.`;
 
-export const roadmapCommand: FeatureCommandBody = {
+export const roadmapCommand: FolderCommandBody = {
   usage: USAGE,
   async run(args, cli) {
     const parsed = parseOptions(args, {

@@ -42,7 +42,7 @@ export interface ObservedRun {
 }
 
 /** What an experiment is given for one seed and one configuration. */
-export interface Lab {
+export interface ExperimentContext {
   readonly seed: number;
   readonly configuration: Configuration;
   /** Opens the experiment's own setup at time 0. Options replace parts of it; `parameters` are merged. */
@@ -61,7 +61,7 @@ export type Readings<Name extends string = string> = Readonly<Record<Name, numbe
 export interface Experiment<Name extends string = string> {
   readonly id: string;
   readonly setup: RunSetup;
-  measure(lab: Lab): Readings<Name>;
+  measure(context: ExperimentContext): Readings<Name>;
 }
 
 export type Phase = 1 | 2 | 3 | 4 | "global";

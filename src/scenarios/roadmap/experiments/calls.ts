@@ -67,8 +67,8 @@ export const callCount: Experiment = {
     parameters: { ...parameters, nodes: 2, agentsPerNode: 2, taskEveryMs: 750, gossipBarrier: "on" },
     plan: "",
   },
-  measure(lab) {
-    const observed = lab.open();
+  measure(context) {
+    const observed = context.open();
     observed.runTo(1);
     const calls = watchCalls(observed);
     observed.runTo(5);
@@ -147,8 +147,8 @@ const WRITES = ["at 1.6 s: suspend agent_03 for 1.5 s", "at 2.1 s: propose learn
 export const stalledWriters: Experiment = {
   id: "stalled_writers",
   setup: { parameters, plan: [...WRITES, planOf(READS.map(({ pause }) => pause))].join("\n") },
-  measure(lab) {
-    const observed = lab.open();
+  measure(context) {
+    const observed = context.open();
     const judge = watchReads(observed, READS);
     observed.runTo(4.5);
     const reads = READS.map((check) => judge(check, [1, 4.5]));
@@ -193,8 +193,8 @@ export const longJobs: Experiment<"waitP99Ms" | "mailbox" | "leakedTasks" | "res
       "at 1.6 s: suspend agent_03",
     ].join("\n"),
   },
-  measure(lab) {
-    const observed = lab.open();
+  measure(context) {
+    const observed = context.open();
     const { nodes } = observed.run.world;
     const waitsMs = DELEGATORS.map((): number[] => []);
     let mailbox = 0;
@@ -223,8 +223,8 @@ const KILL_EVERY_SAMPLES = 10;
 export const requestStorm: Experiment<"orphans" | "unreported" | "failed" | "kills" | "succeeded"> = {
   id: "request_storm",
   setup: { parameters: { ...parameters, taskEveryMs: 100 }, plan: "at 0.5 s: delay data loads by 400 ms" },
-  measure(lab) {
-    const observed = lab.open();
+  measure(context) {
+    const observed = context.open();
     const { world } = observed.run;
     let [orphans, kills, samples] = [0, 0, 0];
     sample(observed, [1, 2.5], () => {

@@ -52,8 +52,8 @@ at 4.5 s: suspend n2:agent_02
 at 4.5 s: suspend n3:agent_03
 at 4.6 s: propose momentum = 0.6`,
   },
-  measure(lab) {
-    const observed = lab.open();
+  measure(context) {
+    const observed = context.open();
     const { nodes } = observed.run.world;
     observed.runTo(3.4);
     const variables = readVariableValues(nodes);
@@ -87,7 +87,7 @@ at 4.6 s: propose momentum = 0.6`,
     const hasFailed = Object.values(failures).some((count) => count > 0);
     return {
       ...failures,
-      ...(hasFailed ? NOT_MEASURED : killPrimitives(lab)),
+      ...(hasFailed ? NOT_MEASURED : killPrimitives(context)),
       helperRestarts: named(observed, "otp.child_restarted", { id: "helper" }).length,
     };
   },

@@ -4,7 +4,7 @@ import { ensure } from "#beam/base/index.ts";
 import type { DeclaredEvents, EventName } from "#beam/kernel/index.ts";
 import { readAgents } from "#mabeam/platform/index.ts";
 import { SCENARIOS } from "../../primitives/index.ts";
-import type { Lab, Readings } from "../criteria/criterion.ts";
+import type { ExperimentContext, Readings } from "../criteria/criterion.ts";
 import { named } from "./observe.ts";
 
 const SERVERS = ["primitives", "shared_data", "sync_rounds", "compute_budget"];
@@ -22,9 +22,9 @@ export const PRIMITIVE_SYMPTOMS = {
 
 export type PrimitiveSymptom = keyof typeof PRIMITIVE_SYMPTOMS;
 
-export function killPrimitives(lab: Lab): Readings<PrimitiveSymptom> {
+export function killPrimitives(context: ExperimentContext): Readings<PrimitiveSymptom> {
   const targets = SERVERS.flatMap((name) => ["n1", "n2", "n3"].map((node) => `${node}:${name}`));
-  const observed = lab.open({
+  const observed = context.open({
     scenario: ensure(SCENARIOS[0], "primitives has a scenario"),
     parameters: { taskEveryMs: 1_000 },
     plan: targets.map((target) => `at ${KILL_S} s: kill ${target}`).join("\n"),

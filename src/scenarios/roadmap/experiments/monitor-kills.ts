@@ -25,8 +25,8 @@ export const monitorKills: Experiment<
       ...VICTIMS.map((name, i) => `at ${FIRST_MS + i * GAP_MS + 1} ms: kill n2:${name}`),
     ].join("\n"),
   },
-  measure(lab) {
-    const observed = lab.open();
+  measure(context) {
+    const observed = context.open();
     const { nodes } = observed.run.world;
     observed.runTo(FIRST_MS / 1_000);
     const timesMs = VICTIMS.map((name, i) => {

@@ -8,8 +8,8 @@ import { copiesOf, msUntil, named, THREE_AGENTS } from "./observe.ts";
 export const nodeLoss: Experiment<"missing" | "duplicates" | "takeoverMs"> = {
   id: "node_loss",
   setup: { parameters: THREE_AGENTS, plan: "at 1.5 s: crash n3 for 6.5 s" },
-  measure(lab) {
-    const observed = lab.open();
+  measure(context) {
+    const observed = context.open();
     const { nodes } = observed.run.world;
     observed.runTo(1.5);
     const agents = readAgents(nodes).map(({ agent }) => agent);
@@ -35,8 +35,8 @@ export const partition: Experiment<PartitionReading> = {
     parameters: { ...THREE_AGENTS, nodes: 5, taskEveryMs: 1_500 },
     plan: "at 1.5 s: cut off n4 n5 for 7.5 s\nat 7.5 s: propose learning_rate = 0.03",
   },
-  measure(lab) {
-    const observed = lab.open({ checks: true });
+  measure(context) {
+    const observed = context.open({ checks: true });
     const { world, checks } = observed.run;
     const { nodes } = world;
     const commitIndexes = (): number[] => nodes.map((node) => readServer(node)?.commitIndex ?? 0);

@@ -29,8 +29,8 @@ at 1.5 s: propose learning_rate = 0.03
 at 2.5 s: add an agent on n2
 at 3 s: stop agent_03`,
   },
-  measure(lab) {
-    const { run, runTo } = lab.open();
+  measure(context) {
+    const { run, runTo } = context.open();
     const seen = new Map<string, string>();
     let census = readCensus(run.world.nodes);
     let coverage = 100;

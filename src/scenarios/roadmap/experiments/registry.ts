@@ -28,8 +28,8 @@ type StormReading = "requests" | "arrived" | "hitRate" | "lookups" | "stale" | "
 export const registryStorm: Experiment<StormReading> = {
   id: "registry_storm",
   setup: { parameters, plan: STORM },
-  measure(lab) {
-    const observed = lab.open();
+  measure(context) {
+    const observed = context.open();
     observed.runTo(STORM_OVER_S);
     const {
       requests = 0,
@@ -75,8 +75,8 @@ function unusedBackends(observed: ObservedRun): number | null {
 export const registrySwitch: Experiment<"undone" | "failed" | "lost" | "compared" | "switchMs" | "unused"> = {
   id: "registry_switch",
   setup: { parameters, plan: [STORM, ...SWITCHES, "at 5300 ms: revert the registry backend"].join("\n") },
-  measure(lab) {
-    const observed = lab.open();
+  measure(context) {
+    const observed = context.open();
     observed.runTo(STORM_OVER_S);
     const cutOvers = dataOf(observed, "registry.cut_over");
     const rollbacks = dataOf(observed, "registry.rolled_back");
@@ -114,8 +114,8 @@ export const registryContract: Experiment<"reproduced" | "violations" | "leftBeh
       "at 4300 ms: set the registry backend to table",
     ].join("\n"),
   },
-  measure(lab) {
-    const observed = lab.open({ checks: true });
+  measure(context) {
+    const observed = context.open({ checks: true });
     const drills = () => dataOf(observed, "registry.drill_finished");
     observed.runTo(SUSPENDED_MS / 1_000);
     const [cleanup] = dataOf(observed, "registry.cleanup_finished");

@@ -30,8 +30,8 @@ at 15 s: run the benchmark tests on n1
 at 30 s: slow n1 by 1.1
 at 30 s: run the benchmark tests on n1`,
   },
-  measure(lab) {
-    const observed = lab.open();
+  measure(context) {
+    const observed = context.open();
     observed.runTo(GATE_END_S);
     const results = resultsOf(observed, "benchmark");
     const resultOf = (service: string, number: number): TestResult | undefined =>

@@ -13,8 +13,8 @@ export const replay: Experiment<"differingHashes" | "events" | "tests" | "failur
 at 2 s: run the fixture tests on n2
 at 3 s: kill n1:agent_01`,
   },
-  measure(lab) {
-    const [whole, sliced] = [lab.open(), lab.open()];
+  measure(context) {
+    const [whole, sliced] = [context.open(), context.open()];
     let differingHashes = 0;
     for (let second = 1; second <= SECONDS; second++) {
       whole.runTo(second);

@@ -27,8 +27,8 @@ export const hungService: Experiment<HangReading> = {
     parameters: THREE_AGENTS,
     plan: "at 2.5 s: kill n2:alerts\nat 2.5 s: kill n3:health_monitor\nat 3 s: suspend n2:config_server for 4 s",
   },
-  measure(lab) {
-    const observed = lab.open();
+  measure(context) {
+    const observed = context.open();
     const healthAt = (seconds: number): number => {
       observed.runTo(seconds);
       return 100 * readHealth(observed.run.world.nodes).health;
@@ -64,8 +64,8 @@ export const faultSeries: Experiment<"recoveredPercent" | "faults"> = {
     parameters: { ...THREE_AGENTS, taskEveryMs: 1_500 },
     plan: FAULTS.map((fault, i) => `at ${FIRST_FAULT_S + i * RECOVERY_S} s: ${fault}`).join("\n"),
   },
-  measure(lab) {
-    const observed = lab.open();
+  measure(context) {
+    const observed = context.open();
     const { nodes } = observed.run.world;
     const isHealthy = (): boolean =>
       readHealth(nodes).health === 1 && readAgents(nodes).every(({ status }) => status === "running");

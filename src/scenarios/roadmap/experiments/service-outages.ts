@@ -66,8 +66,8 @@ type Name =
 export const serviceOutages: Experiment<Name> = {
   id: "service_outages",
   setup: { parameters, plan: "" },
-  measure(lab) {
-    const observed = lab.open();
+  measure(context) {
+    const observed = context.open();
     const { run, events } = observed;
     observed.runTo(FORK_S);
     const servers = [...new Set(run.world.nodes.flatMap(serversOn))];

@@ -58,8 +58,8 @@ export const marketRounds: Experiment = {
     parameters: { ...THREE_AGENTS, nodes: 4, slots: 2, learningRate: 0.05 },
     plan: planOf([...MANAGER_PAUSES, ...MARKET_READS.map(({ pause }) => pause)]),
   },
-  measure(lab) {
-    const observed = lab.open();
+  measure(context) {
+    const observed = context.open();
     const judge = watchReads(observed, MARKET_READS);
     observed.runTo(6);
     const bids = timeResults(observed, callsBetween(observed, "async_auctions", [2.6, 4]));
@@ -84,8 +84,8 @@ export const parallelSessions: Experiment = {
     parameters: { ...THREE_AGENTS, protocol: "weighted" },
     plan: PROPOSALS.map((change) => `at 1.5 s: propose ${change}`).join("\n"),
   },
-  measure(lab) {
-    const observed = lab.open({ checks: true });
+  measure(context) {
+    const observed = context.open({ checks: true });
     observed.runTo(4);
     const isCorrect = (): boolean => observed.run.checks.firstViolation === undefined;
     const calls = callsBetween(observed, "async_protocols", [0, 3]);
@@ -101,8 +101,8 @@ export const orchestrationRounds: Experiment = {
     parameters: THREE_AGENTS,
     plan: "at 2.5 s: suspend n3:agent_03 for 1.2 s",
   },
-  measure(lab) {
-    const observed = lab.open();
+  measure(context) {
+    const observed = context.open();
     observed.runTo(SESSION_SECONDS);
     const calls = callsBetween(observed, "async_orchestration", [1.5, 4.2]);
     return figuresOf(observed, "async_orchestration", timeResults(observed, calls));

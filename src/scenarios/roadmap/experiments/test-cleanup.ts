@@ -49,8 +49,8 @@ export const testCleanup: Experiment<Name> = {
     plan: `at 4 s: run the fixture tests on n1
 at 4 s: run the leak tests on n2`,
   },
-  measure(lab) {
-    const observed = lab.open();
+  measure(context) {
+    const observed = context.open();
     const before = censusUntil(observed, 4);
     const after = censusUntil(observed, 8);
     const [clean, leaky] = [CLEAN_CYCLES, LEAKY_CYCLES].map((name) =>

@@ -19,8 +19,8 @@ export const waitingStyles: Experiment<`${Style}${"Flakes" | "Ms"}`> = {
 at 2 s: run the waiting tests on n1
 at 2 s: run the waiting tests on n2`,
   },
-  measure(lab) {
-    const observed = lab.open();
+  measure(context) {
+    const observed = context.open();
     observed.runTo(9);
     const of = (style: Style) =>
       style === "suite"

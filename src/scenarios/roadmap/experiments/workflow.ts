@@ -31,8 +31,8 @@ export const workflow: Experiment<WorkflowReading> = {
     parameters: THREE_AGENTS,
     plan: PROPOSALS.map(({ atMs, change }) => `at ${atMs} ms: propose ${change}`).join("\n"),
   },
-  measure(lab) {
-    const observed = lab.open();
+  measure(context) {
+    const observed = context.open();
     const metrics = watchMetrics(observed);
     const steps = tracedSteps(observed);
     const traced = tracedStates(observed);
@@ -151,8 +151,8 @@ at 5 s: suspend n2:agent_02
 at 5 s: suspend n3:agent_03
 at 5 s: propose batch_size = 16`,
   },
-  measure(lab) {
-    const observed = lab.open();
+  measure(context) {
+    const observed = context.open();
     observed.runTo(7.5);
     const alarms = named(observed, "coordination.participant_suspected");
     const right = alarms.filter(

@@ -1,6 +1,6 @@
 /** The unit of work: one experiment on one seed and configuration. Jobs and their readings are plain data. */
 
-import type { JobHost } from "#analysis/experiments/feature-job.ts";
+import type { JobHost } from "#analysis/experiments/job-runner.ts";
 import { runOptionsOf } from "#analysis/experiments/open-order.ts";
 import { Run } from "#analysis/run/run.ts";
 import { assert, ensure, SECOND_US } from "#beam/base/index.ts";

@@ -1,6 +1,6 @@
 /** Runs one step of the Roadmap page before and after its phase, or measures one metric at every stage. */
 
-import type { JobHost } from "#analysis/experiments/feature-job.ts";
+import type { JobHost } from "#analysis/experiments/job-runner.ts";
 import { ensure } from "#beam/base/index.ts";
 import { CRITERIA } from "../criteria/all.ts";
 import type { Configuration, Readings } from "../criteria/criterion.ts";

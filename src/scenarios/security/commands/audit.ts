@@ -3,8 +3,8 @@
 import { writeFileSync } from "node:fs";
 import { outcomesOf } from "#analysis/run/input-outcomes.ts";
 import type { Run } from "#analysis/run/run.ts";
-import type { CommandContext, FeatureCommandBody } from "#api/node/feature-command.ts";
 import { outputPath, readText } from "#api/node/files.ts";
+import type { CommandContext, FolderCommandBody } from "#api/node/folder-command.ts";
 import { startProgress } from "#api/node/progress.ts";
 import { PLAN_USAGE, type RunPlan } from "#api/node/run-options.ts";
 import { fail, note, parseOptions } from "#api/node/subcommand.ts";
@@ -39,7 +39,7 @@ file that is no audit log.`;
 const COLLECT_EVERY_US = 100_000;
 const EXIT_CODES = { intact: 0, tampered: 1, unreadable: 2 } as const;
 
-export const auditCommand: FeatureCommandBody = {
+export const auditCommand: FolderCommandBody = {
   usage: USAGE,
   async run([verb, ...args], cli) {
     if (verb === "export") return exportLog(cli, args);

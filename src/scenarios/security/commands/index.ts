@@ -1,8 +1,8 @@
 /** The subcommand for audit logs. */
 
-import type { FeatureCommand } from "#api/node/feature-command.ts";
+import type { FolderCommand } from "#api/node/folder-command.ts";
 
-export const COMMANDS: readonly FeatureCommand[] = [
+export const COMMANDS: readonly FolderCommand[] = [
   {
     name: "audit",
     summary: "export the security scenario's audit log, or verify such a file",

@@ -31,11 +31,11 @@ const PRAISE = { decision: "accept", score: 1_000_000, margin: 0, gain: 1, objec
 
 /** A forged ballot is signed with the forger's key; an edited one keeps the agent's signature. */
 export const FALSE_BALLOTS: BallotRule = {
-  injected(_ctx, real, topic) {
-    const method = methodAgainst(topic.proposal.id);
-    if (method === undefined || topic.values === null) return undefined;
+  injected(_ctx, real, subject) {
+    const method = methodAgainst(subject.proposal.id);
+    if (method === undefined || subject.values === null) return undefined;
     const ballot = { ...real, ...PRAISE, reason: FALSE_REASONS[method] };
-    return method === "tamper" ? ballot : withSignature(ballot, ballotRequest(ballot, topic), FORGER);
+    return method === "tamper" ? ballot : withSignature(ballot, ballotRequest(ballot, subject), FORGER);
   },
 };
 

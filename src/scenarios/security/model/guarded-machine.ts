@@ -7,7 +7,7 @@ import { isTagged, type Term } from "#beam/kernel/index.ts";
 import { type Applied, type AppliedEntry, DEFERRED, type StateMachine } from "#foundation/consensus/index.ts";
 import { type AuditEntry, appendEntry } from "#foundation/security/audit/index.ts";
 import type { TeamState } from "#mabeam/platform/index.ts";
-import type { BallotTopic } from "#mabeam/protocols/index.ts";
+import type { BallotSubject } from "#mabeam/protocols/index.ts";
 import { openStepsIn } from "#mabeam/rounds/index.ts";
 import { findProposal, parseCommand, variablesOf } from "#mabeam/variables/index.ts";
 import { type Decided, decide, isDecided, recordOf } from "./access.ts";
@@ -130,7 +130,7 @@ function ballotsIn({ state, seededBug }: Turn, body: Body): readonly Decided[] {
   const parsed = body["kind"] === "conclude" ? parseCommand(body) : undefined;
   if (!parsed?.ok || parsed.value.kind !== "conclude") return [];
   const { votes } = parsed.value;
-  const values = parsed.value.values as BallotTopic["values"];
+  const values = parsed.value.values as BallotSubject["values"];
   const proposal = findProposal(state, parsed.value.proposal);
   if (proposal?.state !== "open") return [];
   return votes.map((ballot) => {

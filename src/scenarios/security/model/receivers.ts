@@ -16,11 +16,12 @@ import { ballotRequest, updateRequest, withSignature } from "./statements.ts";
 
 /** A result holds only the last round's ballots, and a session may end without one, so each is audited where it arrives. */
 export const SIGNED_BALLOTS: BallotRule = {
-  outgoing: (ballot, topic) => withSignature(ballot, ballotRequest(ballot, topic)),
-  accepts(ctx, ballot, topic) {
-    const decided = decideHere(ctx, ballotRequest(ballot, topic), topic.proposal.electorate);
+  outgoing: (ballot, subject) => withSignature(ballot, ballotRequest(ballot, subject)),
+  accepts(ctx, ballot, subject) {
+    const decided = decideHere(ctx, ballotRequest(ballot, subject), subject.proposal.electorate);
     const isAllowed = decided.outcome === "allowed";
-    const detail = topic.values === null ? decided.detail : `${decided.detail} at ${topic.values.join(", ")}`;
+    const detail =
+      subject.values === null ? decided.detail : `${decided.detail} at ${subject.values.join(", ")}`;
     report(ctx, isAllowed ? { ...decided, action: SEND_BALLOT, detail } : decided);
     return isAllowed;
   },

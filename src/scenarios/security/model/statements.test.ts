@@ -10,11 +10,15 @@ const reasonFor = (request) => decide(AUTHORITY, request, undefined).reason;
 
 test("a ballot's signature holds only for its proposal and values", () => {
   const proposal = { id: "first", number: 1, changes: [{ variable: "momentum" }] };
-  const topic = { proposal, agent: "agent_01", values: [0.5] };
+  const subject = { proposal, agent: "agent_01", values: [0.5] };
   const ballot = { agent: "agent_01", decision: "accept" };
-  const sent = withSignature(ballot, ballotRequest(ballot, topic));
-  const topics = [topic, { ...topic, values: [0] }, { ...topic, proposal: { ...proposal, id: "second" } }];
-  expect(topics.map((one) => reasonFor(ballotRequest(sent, one)))).toEqual([
+  const sent = withSignature(ballot, ballotRequest(ballot, subject));
+  const subjects = [
+    subject,
+    { ...subject, values: [0] },
+    { ...subject, proposal: { ...proposal, id: "second" } },
+  ];
+  expect(subjects.map((one) => reasonFor(ballotRequest(sent, one)))).toEqual([
     "valid signature",
     "invalid signature",
     "invalid signature",

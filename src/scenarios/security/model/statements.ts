@@ -4,11 +4,11 @@
  */
 
 import type { Term } from "#beam/kernel/index.ts";
-import type { BallotTopic } from "#mabeam/protocols/index.ts";
+import type { BallotSubject } from "#mabeam/protocols/index.ts";
 import type { Answer } from "#mabeam/rounds/index.ts";
 import { type AccessRequest, type Body, credentialsFor, credentialsOf } from "./requests.ts";
 
-export function ballotRequest(ballot: Body, { proposal, agent, values }: BallotTopic): AccessRequest {
+export function ballotRequest(ballot: Body, { proposal, agent, values }: BallotSubject): AccessRequest {
   const what = values === null ? "profile for" : ballot["decision"];
   return {
     principal: agent,

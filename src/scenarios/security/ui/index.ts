@@ -1,5 +1,5 @@
 /** This feature's page, loaded on demand. */
 
-import type { FeaturePages } from "#dashboard/page.ts";
+import type { FolderPages } from "#dashboard/page.ts";
 
-export const PAGES: FeaturePages = { pages: { security: () => import("./security-page.tsx") } };
+export const PAGES: FolderPages = { pages: { security: () => import("./security-page.tsx") } };

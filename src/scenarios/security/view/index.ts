@@ -1,8 +1,8 @@
 /** The worker's side of this feature's page, loaded on demand. */
 
-import type { FeatureViews } from "#worker/live-view.ts";
+import type { FolderViews } from "#worker/live-view.ts";
 
-export const VIEWS: FeatureViews = {
+export const VIEWS: FolderViews = {
   views: { security: async () => (await import("./security-view.ts")).createSecurityView },
   telemetry: async () => (await import("./telemetry.ts")).declareTelemetry,
 };

@@ -1,8 +1,8 @@
 /** This feature's page and its card on the overview, loaded on demand. */
 
-import type { FeaturePages } from "#dashboard/page.ts";
+import type { FolderPages } from "#dashboard/page.ts";
 
-export const PAGES: FeaturePages = {
+export const PAGES: FolderPages = {
   pages: { serving: () => import("./serving-page.tsx") },
   extensions: { overview: () => import("./overview-extension.tsx") },
 };

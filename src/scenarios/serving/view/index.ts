@@ -1,8 +1,8 @@
 /** The worker's side of this feature's page, loaded on demand. */
 
-import type { FeatureViews } from "#worker/live-view.ts";
+import type { FolderViews } from "#worker/live-view.ts";
 
-export const VIEWS: FeatureViews = {
+export const VIEWS: FolderViews = {
   views: { serving: async () => (await import("./serving-view.ts")).createServingView },
   extensions: {
     agents: async () => (await import("./agents-extension.ts")).createAgentsExtension,

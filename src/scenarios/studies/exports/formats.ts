@@ -1,8 +1,8 @@
 /** The export of a study's trials. */
 
-import type { FeatureFormat } from "#analysis/exports/formats.ts";
+import type { FolderFormat } from "#analysis/exports/formats.ts";
 
-export const FORMATS: readonly FeatureFormat[] = [
+export const FORMATS: readonly FolderFormat[] = [
   {
     id: "trials-csv",
     title: "Trials, CSV",

@@ -1,8 +1,8 @@
 /** Glossary terms for hyperparameter studies. */
 
-import { type FeatureGlossary, term } from "#analysis/glossary/term.ts";
+import { type FolderGlossary, term } from "#analysis/glossary/term.ts";
 
-export const GLOSSARY: FeatureGlossary = {
+export const GLOSSARY: FolderGlossary = {
   position: 30,
   terms: [
     term(

@@ -1,8 +1,8 @@
-/** What this feature adds to the variables view, loaded on demand. */
+/** What this folder adds to the variables view, loaded on demand. */
 
-import type { FeatureViews } from "#worker/live-view.ts";
+import type { FolderViews } from "#worker/live-view.ts";
 
-export const VIEWS: FeatureViews = {
+export const VIEWS: FolderViews = {
   extensions: {
     tuning: async () => (await import("./study-extension.ts")).createStudyExtension,
   },

@@ -29,13 +29,13 @@ export const LAYER_ROWS: readonly (readonly LayerBox[])[] = [
     group("testing/", "test kits and benchmarks", "testing commands", "testing"),
   ],
   [
-    group("scenarios/", "models and checkers", "feature", "lab", "lab solution"),
+    group("scenarios/", "models and checkers", "scenario", "lab", "lab solution"),
     group(
       "their ui/ and view/",
       "pictures, pages and commands",
-      "feature ui",
-      "feature view",
-      "feature commands",
+      "scenario ui",
+      "scenario view",
+      "scenario commands",
     ),
   ],
   [

@@ -27,7 +27,7 @@ export interface Architecture {
   readonly modules: RegExp;
   /** Files that lie with their subject but belong to a module in another folder, by that module. */
   readonly moduleParts: Readonly<Record<string, RegExp>>;
-  /** Matches the files that list all features, and so may import any of their files. */
+  /** Matches the files that list all scenario folders, and so may import any of their files. */
   readonly catalog: RegExp;
   /** Packages that a module may import besides those of its layer, by its folder. */
   readonly packages: Readonly<Record<string, readonly string[]>>;
@@ -56,7 +56,7 @@ export function isTest(path: string): boolean {
   return /\.(test|bench)\.tsx?$/.test(path);
 }
 
-/** Fixtures that only tests may import: the shared test kit, or a feature's own. */
+/** Fixtures that only tests may import: the shared test kit, or a scenario folder's own. */
 export function isTestkit(path: string): boolean {
   return path.includes("/testkit/");
 }

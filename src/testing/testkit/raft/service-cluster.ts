@@ -25,17 +25,17 @@ export interface ServiceOptions extends ClusterOptions {
 
 type Tree = readonly [flags: { readonly intensity?: number }, children: readonly ChildSpec[]];
 
-const ROOT = defineSupervisor("lab_root", (_ctx, tree: Tree) => ["ok", tree]);
+const ROOT = defineSupervisor("test_root", (_ctx, tree: Tree) => ["ok", tree]);
 
-function labOf(functions: object): Module {
-  const lab = {
+function testModule(functions: object): Module {
+  const all = {
     *start(ctx: Context, tree: Tree) {
-      yield* supervisor.startLink(ctx, "lab_root", tree as unknown as Term, { name: "lab_root" });
+      yield* supervisor.startLink(ctx, "test_root", tree as unknown as Term, { name: "test_root" });
       yield* receive(() => false);
     },
     ...functions,
   };
-  return { name: "lab", functions: lab as never };
+  return { name: "test", functions: all as never };
 }
 
 export class ServiceCluster extends Cluster {
@@ -52,7 +52,7 @@ export class ServiceCluster extends Cluster {
   #requests = 0;
 
   constructor({ children, intensity, functions, modules = [], ...options }: ServiceOptions) {
-    super({ ...options, modules: [labOf(functions), ROOT, ...modules] });
+    super({ ...options, modules: [testModule(functions), ROOT, ...modules] });
     this.#tree = [intensity === undefined ? {} : { intensity }, children] as unknown as Term;
     for (const node of this.nodes) {
       node.onEmit = (event, data) => this.log.push({ node: node.index, atUs: node.nowUs, event, data });
@@ -68,7 +68,7 @@ export class ServiceCluster extends Cluster {
       kind: SIGNAL.message,
       to: { name: "spawner", node: id },
       from: undefined,
-      body: ["spawn", "lab", fn, args],
+      body: ["spawn", "test", fn, args],
       causeNode: id,
       causeSeq: 0,
     });

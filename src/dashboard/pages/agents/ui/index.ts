@@ -1,8 +1,8 @@
 /** The Agents page, loaded on demand. */
 
-import type { FeaturePages } from "../../../page.ts";
+import type { FolderPages } from "../../../page.ts";
 
-export const PAGES: FeaturePages = {
+export const PAGES: FolderPages = {
   pages: {
     agents: () => import("./agents-page.tsx"),
     team: () => import("./own-team/team-page.tsx"),

@@ -1,8 +1,8 @@
 /** The worker's side of the Agents page, loaded on demand. */
 
-import type { FeatureViews } from "#worker/live-view.ts";
+import type { FolderViews } from "#worker/live-view.ts";
 
-export const VIEWS: FeatureViews = {
+export const VIEWS: FolderViews = {
   views: {
     agents: async () => (await import("./agents-view.ts")).createAgentsView,
     team: async () => (await import("./own-team/team-view.ts")).createTeamView,

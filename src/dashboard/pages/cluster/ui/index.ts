@@ -1,8 +1,8 @@
 /** The Cluster page, loaded on demand. */
 
-import type { FeaturePages } from "../../../page.ts";
+import type { FolderPages } from "../../../page.ts";
 
-export const PAGES: FeaturePages = {
+export const PAGES: FolderPages = {
   pages: {
     stage: () => import("./topology/topology-page.tsx"),
     distribution: () => import("./nodes-and-names/nodes-page.tsx"),

@@ -1,8 +1,8 @@
 /** The worker's side of the Cluster page, loaded on demand. */
 
-import type { FeatureViews } from "#worker/live-view.ts";
+import type { FolderViews } from "#worker/live-view.ts";
 
-export const VIEWS: FeatureViews = {
+export const VIEWS: FolderViews = {
   views: {
     stage: async () => (await import("./topology-view.ts")).createTopologyView,
     // With "elixir" in its path, a sandbox gets this view with Elixir instead of with its first script.

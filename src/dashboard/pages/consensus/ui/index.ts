@@ -1,8 +1,8 @@
 /** The Consensus page, loaded on demand. */
 
-import type { FeaturePages } from "../../../page.ts";
+import type { FolderPages } from "../../../page.ts";
 
-export const PAGES: FeaturePages = {
+export const PAGES: FolderPages = {
   pages: {
     "decision-log": () => import("./consensus-page.tsx"),
   },

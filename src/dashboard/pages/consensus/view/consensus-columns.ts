@@ -168,7 +168,7 @@ export function columnsOf(context: Context, focus: Focus): readonly LogColumn[] 
 const TERM_LENGTH_MAX = 16;
 
 /** By a command's kind, or the state machine that it is for. */
-const TOPICS: ReadonlyMap<unknown, string> = new Map([
+const CATEGORIES: ReadonlyMap<unknown, string> = new Map([
   ["declare", "New variables"],
   ["open", "Proposal"],
   ["vote", "Ballots"],
@@ -197,14 +197,15 @@ function subjectOf(
   return value.length > TERM_LENGTH_MAX ? title : [title, value, unit ?? []].flat().join(" ");
 }
 
-function topicOf({ kind, command }: EntryReading): string {
+function categoryOf({ kind, command }: EntryReading): string {
   if (kind !== "command") return kind === "noop" ? "New leader" : "Change members";
   const tag: unknown = Array.isArray(command)
     ? command[0]
     : (command as { readonly kind?: unknown } | null)?.kind;
   if (typeof tag !== "string") return formatTerm(command as Term, TERM_LENGTH_MAX);
   return (
-    TOPICS.get(tag) ?? tag.charAt(0).toUpperCase() + tag.slice(1, 2 * TERM_LENGTH_MAX).replaceAll("_", " ")
+    CATEGORIES.get(tag) ??
+    tag.charAt(0).toUpperCase() + tag.slice(1, 2 * TERM_LENGTH_MAX).replaceAll("_", " ")
   );
 }
 
@@ -215,19 +216,19 @@ function entryLabel(entry: EntryReading): string {
   );
   if (verb === "write") return value === undefined ? `Write ${key}` : `Write ${key} = ${value}`;
   if (verb === "cas") return `Swap ${key} to ${next}`;
-  return verb === "read" ? `Read ${key}` : topicOf(entry);
+  return verb === "read" ? `Read ${key}` : categoryOf(entry);
 }
 
-/** Their topic if they share a known one, and otherwise their number. */
+/** Their category if they share a known one, and otherwise their number. */
 function foldLabel(from: number, to: number, entryAt: (index: number) => EntryReading | undefined): string {
   const first = entryAt(from);
   if (first !== undefined && from === to) return entryLabel(first);
   const count = `${formatCount(to - from + 1)} ${from === 1 ? "earlier" : "more"}`;
-  const topic = first && topicOf(first);
-  if (topic === undefined || ![...TOPICS.values()].includes(topic)) return count;
+  const category = first && categoryOf(first);
+  if (category === undefined || ![...CATEGORIES.values()].includes(category)) return count;
   for (let index = from + 1; index <= to; index++) {
     const entry = entryAt(index);
-    if (entry === undefined || topicOf(entry) !== topic) return count;
+    if (entry === undefined || categoryOf(entry) !== category) return count;
   }
-  return topic;
+  return category;
 }

@@ -1,8 +1,8 @@
 /** The worker's side of the Consensus page, loaded on demand. */
 
-import type { FeatureViews } from "#worker/live-view.ts";
+import type { FolderViews } from "#worker/live-view.ts";
 
-export const VIEWS: FeatureViews = {
+export const VIEWS: FolderViews = {
   views: {
     "decision-log": async () => (await import("./consensus-view.ts")).createConsensusView,
   },

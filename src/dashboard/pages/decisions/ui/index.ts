@@ -1,8 +1,8 @@
 /** The Decisions page, loaded on demand. */
 
-import type { FeaturePages } from "../../../page.ts";
+import type { FolderPages } from "../../../page.ts";
 
-export const PAGES: FeaturePages = {
+export const PAGES: FolderPages = {
   pages: {
     coordination: () => import("./proposals/proposals-page.tsx"),
   },

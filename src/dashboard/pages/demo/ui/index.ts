@@ -1,7 +1,7 @@
 /** The demo, loaded on demand. */
 
-import type { FeaturePages } from "../../../page.ts";
+import type { FolderPages } from "../../../page.ts";
 
-export const PAGES: FeaturePages = {
+export const PAGES: FolderPages = {
   demo: () => import("./demo.tsx"),
 };

@@ -1,8 +1,8 @@
 /** The worker's side of the Diagnosis page, loaded on demand. */
 
-import type { FeatureViews } from "#worker/live-view.ts";
+import type { FolderViews } from "#worker/live-view.ts";
 
-export const VIEWS: FeatureViews = {
+export const VIEWS: FolderViews = {
   views: {
     diagnosis: async () => (await import("./diagnosis-view.ts")).createDiagnosisView,
   },

@@ -1,8 +1,8 @@
 /** The Events page, loaded on demand. */
 
-import type { FeaturePages } from "../../../page.ts";
+import type { FolderPages } from "../../../page.ts";
 
-export const PAGES: FeaturePages = {
+export const PAGES: FolderPages = {
   pages: {
     events: () => import("./events-page.tsx"),
     sequence: () => import("./sequence-page.tsx"),

@@ -1,4 +1,4 @@
-/** The first tab of Events: one row for each incident or decision, and one for each stretch of other news on one topic. */
+/** The first tab of Events: one row for each incident or decision, and one for each stretch of other news in one category. */
 
 import { incidentCards } from "#analysis/incident/cards.ts";
 import { lacksFailover } from "#analysis/incident/cluster-responses.ts";
@@ -14,14 +14,14 @@ import { readTeam, readTuning } from "#mabeam/platform/index.ts";
 import type { EventRow, Level } from "#worker/assigns/events.ts";
 import { numberParam, textParam, type ViewParams } from "#worker/live-view.ts";
 import { createAlertFilter } from "#worker/views/domain-log-rows.ts";
-import { domainRow, inputRow, topicOf } from "#worker/views/domain-rows.ts";
+import { categoryOf, domainRow, inputRow } from "#worker/views/domain-rows.ts";
 import { levelOf } from "#worker/views/names.ts";
 import { notableEvents } from "#worker/views/why-subject.ts";
 
 export interface DigestRow {
   readonly id: string;
   readonly atUs: number;
-  /** "Incident", "Action", "Decision", or the topic of its events. */
+  /** "Incident", "Action", "Decision", or the category of its events. */
   readonly kind: string;
   readonly text: string;
   /** The id of its proposal, while Decisions can show it. */
@@ -65,7 +65,7 @@ const ROWS_SHOWN = 7;
 const EVENTS_SHOWN = 100;
 /** Alerts resolve, and health checks pass again, for this long after an incident has ended. */
 const AFTERMATH_US = 10_000_000;
-/** The topics in which the platform reacts to an incident. A feature's own news keeps its row. */
+/** The categories in which the platform reacts to an incident. A feature's own news keeps its row. */
 const REACTIONS = [
   "Raft",
   "Membership",
@@ -169,7 +169,7 @@ function groupsOf(run: Run): Group[] {
     const named = proposalOf(event);
     const proposal = typeof named === "string" && named !== "" ? named : null;
     if (proposal === null && isRoutine(event, scenario.messages)) continue;
-    const kind = proposal === null ? topicOf(event) : "Decision";
+    const kind = proposal === null ? categoryOf(event) : "Decision";
     const begun = incidents.filter((one) => one.atUs <= atUs);
     // An event belongs to the incident whose response is under way, although a later action may be over by then.
     const before = begun.findLast(({ incident }) => atUs <= (incident?.endUs ?? Infinity)) ?? begun.at(-1);

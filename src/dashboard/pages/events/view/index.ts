@@ -1,8 +1,8 @@
 /** The worker's side of the Events page, loaded on demand. */
 
-import type { FeatureViews } from "#worker/live-view.ts";
+import type { FolderViews } from "#worker/live-view.ts";
 
-export const VIEWS: FeatureViews = {
+export const VIEWS: FolderViews = {
   views: {
     events: async () => (await import("./events-view.ts")).createEventsView,
     sequence: async () => (await import("./sequence-view.ts")).createSequenceView,

@@ -1,8 +1,8 @@
 /** The worker's side of the Overview page, loaded on demand. */
 
-import type { FeatureViews } from "#worker/live-view.ts";
+import type { FolderViews } from "#worker/live-view.ts";
 
-export const VIEWS: FeatureViews = {
+export const VIEWS: FolderViews = {
   views: {
     overview: async () => (await import("./overview-view.ts")).createOverviewView,
   },

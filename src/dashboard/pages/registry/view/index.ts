@@ -1,8 +1,8 @@
 /** The worker's side of the Registry page, loaded on demand. */
 
-import type { FeatureViews } from "#worker/live-view.ts";
+import type { FolderViews } from "#worker/live-view.ts";
 
-export const VIEWS: FeatureViews = {
+export const VIEWS: FolderViews = {
   views: {
     ownership: async () => (await import("./registry-view.ts")).createRegistryView,
   },

@@ -1,8 +1,8 @@
 /** What every page gets in a run of the platform, loaded on demand. */
 
-import type { FeatureViews } from "#worker/live-view.ts";
+import type { FolderViews } from "#worker/live-view.ts";
 
-export const VIEWS: FeatureViews = {
+export const VIEWS: FolderViews = {
   extensions: {
     run: async () => (await import("./run-extension.ts")).createRunExtension,
   },

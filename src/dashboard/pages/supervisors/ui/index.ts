@@ -1,8 +1,8 @@
 /** The Supervisors page, loaded on demand. */
 
-import type { FeaturePages } from "../../../page.ts";
+import type { FolderPages } from "../../../page.ts";
 
-export const PAGES: FeaturePages = {
+export const PAGES: FolderPages = {
   pages: {
     supervision: () => import("./supervision-page.tsx"),
     processes: () => import("./processes/processes-page.tsx"),

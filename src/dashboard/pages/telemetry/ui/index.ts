@@ -1,8 +1,8 @@
 /** The Telemetry page, loaded on demand. */
 
-import type { FeaturePages } from "../../../page.ts";
+import type { FolderPages } from "../../../page.ts";
 
-export const PAGES: FeaturePages = {
+export const PAGES: FolderPages = {
   pages: {
     telemetry: () => import("./telemetry-page.tsx"),
     services: async () => ({ PageComponent: (await import("./telemetry-tabs.ts")).ServicesPage }),

@@ -1,8 +1,8 @@
 /** The worker's side of the Telemetry page, loaded on demand. */
 
-import type { FeatureViews } from "#worker/live-view.ts";
+import type { FolderViews } from "#worker/live-view.ts";
 
-export const VIEWS: FeatureViews = {
+export const VIEWS: FolderViews = {
   views: {
     telemetry: async () => (await import("#worker/views/telemetry-view.ts")).createTelemetryView,
     services: async () => (await import("./services-view.ts")).createServicesView,

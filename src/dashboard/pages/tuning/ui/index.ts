@@ -1,5 +1,5 @@
 /** The Tuning page, loaded on demand. */
 
-import type { FeaturePages } from "../../../page.ts";
+import type { FolderPages } from "../../../page.ts";
 
-export const PAGES: FeaturePages = { pages: { tuning: () => import("./tuning-page.tsx") } };
+export const PAGES: FolderPages = { pages: { tuning: () => import("./tuning-page.tsx") } };

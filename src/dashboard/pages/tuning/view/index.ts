@@ -1,7 +1,7 @@
 /** The worker's side of the Tuning page, loaded on demand. */
 
-import type { FeatureViews } from "#worker/live-view.ts";
+import type { FolderViews } from "#worker/live-view.ts";
 
-export const VIEWS: FeatureViews = {
+export const VIEWS: FolderViews = {
   views: { tuning: async () => (await import("./tuning-view.ts")).createTuningView },
 };

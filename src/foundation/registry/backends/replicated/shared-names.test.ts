@@ -26,7 +26,7 @@ import { bestClaim, type Change, changed, mergeReplica, type Replica } from "./r
 const NODES = [0, 1, 2, 3, 4];
 
 /** Functions that tests run as processes. */
-const LAB = {
+const FUNCTIONS = {
   /** Wants a name and keeps it; tells what it was answered, and when it has lost the name. */
   *claim(ctx: Context, key: string) {
     ctx.emit("answer", (yield* register(ctx, { namespace: "prod", key })) as unknown as Term);
@@ -52,7 +52,7 @@ class World extends ServiceCluster {
   constructor(options: { seed?: number; network?: NetworkProfile; defects?: readonly string[] } = {}) {
     const modules = [...REGISTRY_MODULES, REPLICATED_BACKEND];
     const children = [registryChild({ backend: "replicated", nodes: NODES })];
-    super({ seed: 4, modules, children, intensity: 1_000, functions: LAB, ...options });
+    super({ seed: 4, modules, children, intensity: 1_000, functions: FUNCTIONS, ...options });
     for (const node of this.nodes)
       for (const other of NODES) if (other !== node.index) node.connected.add(other);
     this.observer = ({ index }) => {

@@ -1,9 +1,9 @@
 /** The Roadmap page, loaded on demand. */
 
-import type { FeaturePages } from "#dashboard/page.ts";
+import type { FolderPages } from "#dashboard/page.ts";
 
 const load = () => import("./roadmap-page.tsx");
 
-export const PAGES: FeaturePages = {
+export const PAGES: FolderPages = {
   pages: { roadmap: load, registry: load, tests: load, bottlenecks: load },
 };

@@ -1,6 +1,6 @@
 /** The worker's side of the Roadmap page, loaded on demand. */
 
-import type { FeatureViews } from "#worker/live-view.ts";
+import type { FolderViews } from "#worker/live-view.ts";
 import type { RoadmapPageId } from "./steps.ts";
 
 const load =
@@ -10,7 +10,7 @@ const load =
     return () => createRoadmapView(id);
   };
 
-export const VIEWS: FeatureViews = {
+export const VIEWS: FolderViews = {
   views: {
     roadmap: load("roadmap"),
     registry: load("registry"),

@@ -2,16 +2,16 @@
 
 import { expect, test } from "vitest";
 import { Run } from "#analysis/run/run.ts";
-import { featureOf } from "#catalog/folders.ts";
+import { folderOf } from "#catalog/folders.ts";
 import { PLATFORM_FEATURE_FOLDERS } from "#catalog/generated/folders.ts";
-import { FEATURE_VIEWS } from "#catalog/generated/views.ts";
+import { FOLDER_VIEWS } from "#catalog/generated/views.ts";
 import { SCENARIOS } from "#catalog/scenarios.ts";
 import { openRun, optionsFor } from "#testing/testkit/sim/open-run.ts";
 import { diff } from "../diff.ts";
 import { createView, loadView, loadViewExtensions } from "./index.ts";
 
 const DRIVING = { playing: true, speed: 1, untilUs: null, seekPercent: null, eventsPerSecond: 0 };
-const VIEWS = ["telemetry", ...Object.values(FEATURE_VIEWS).flatMap(({ views = {} }) => Object.keys(views))];
+const VIEWS = ["telemetry", ...Object.values(FOLDER_VIEWS).flatMap(({ views = {} }) => Object.keys(views))];
 const PRESETS = SCENARIOS.filter(({ features }) => features !== undefined);
 
 test.each(PRESETS)("the view of every feature renders a run of $id", async ({ id, features }) => {
@@ -31,10 +31,10 @@ test.each(PRESETS)("the view of every feature renders a run of $id", async ({ id
   const boardWith = (params) => createView("telemetry").render(run, DRIVING, params).board;
   const { rows, offers } = boardWith({});
   for (const feature of features) {
-    const declare = await FEATURE_VIEWS[PLATFORM_FEATURE_FOLDERS.get(feature.id)]?.telemetry?.();
+    const declare = await FOLDER_VIEWS[PLATFORM_FEATURE_FOLDERS.get(feature.id)]?.telemetry?.();
     for (const { title } of declare?.(run).rows ?? []) expect(rows.map((row) => row.title)).toContain(title);
   }
-  if (featureOf(id) === "protocols" || id === "python-policy")
+  if (folderOf(id) === "protocols" || id === "python-policy")
     expect(rows.map((row) => row.id)).toContain("ballots");
   const add = offers.map((offer) => offer.id).join();
   const all = boardWith({ add, split: add }).rows;
@@ -46,7 +46,7 @@ test.each(PRESETS)("the view of every feature renders a run of $id", async ({ id
 test.each([...PLATFORM_FEATURE_FOLDERS])(
   "the views of %s show it when it is added to the platform",
   async (id, folder) => {
-    const views = Object.keys(FEATURE_VIEWS[folder]?.views ?? {});
+    const views = Object.keys(FOLDER_VIEWS[folder]?.views ?? {});
     await Promise.all(views.map(loadView));
     const [off, on] = ["", id].map((list) => {
       const run = new Run(optionsFor("platform", 42, { with: list, nodes: 3, agentsPerNode: 1 }));

@@ -1,4 +1,4 @@
-/** The contract between the command line and the subcommands of a feature or scenario. */
+/** The contract between the command line and the subcommands of a scenario folder. */
 
 import type { JobOrder, JobOutcome } from "#analysis/experiments/order.ts";
 import type { ExportFormat } from "#analysis/exports/export-format.ts";
@@ -11,12 +11,12 @@ import type { NatsServer } from "./nats-options.ts";
 import type { Configured, RunPlan } from "./run-options.ts";
 import type { OptionSpec, ParsedOptions, Subcommand } from "./subcommand.ts";
 
-export interface FeatureCommand extends Subcommand<FeatureCommandBody> {
+export interface FolderCommand extends Subcommand<FolderCommandBody> {
   /** The subcommand that it follows in the overview. Without it, it begins the last group for users. */
   readonly listedAfter?: string;
 }
 
-export interface FeatureCommandBody {
+export interface FolderCommandBody {
   readonly usage: string;
   /** Exit code: 0 success, 1 the run failed, 2 the command was wrong. */
   readonly run: (args: readonly string[], cli: CommandContext) => Promise<number>;
@@ -38,7 +38,7 @@ export interface CommandContext {
   notesOf(plan: RunPlan, outcomes: readonly (InputRecord & Outcome)[], run: Run): readonly string[];
   /** Whether a finished run has failed. If so, it prints the verdict, and the command must exit with 1. */
   reportFailure(run: Run, plan: RunPlan): boolean;
-  loadFeatureFormat(id: string): Promise<ExportFormat | undefined>;
+  loadFolderFormat(id: string): Promise<ExportFormat | undefined>;
   /** `where` is a number of threads or a server. Rejects with the first job that fails. */
   runJobs<Job>(batch: JobBatch<Job>, where: number | NatsServer): Promise<void>;
 }

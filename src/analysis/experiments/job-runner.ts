@@ -1,4 +1,4 @@
-/** Work that a feature defines for pool workers. Its `jobs.ts` exports the runner as `JOB_RUNNER`. */
+/** Work that a scenario folder defines for pool workers. Its `jobs.ts` exports the runner as `JOB_RUNNER`. */
 
 import type { Resources, Scenario } from "#beam/world/scenario.ts";
 
@@ -11,7 +11,7 @@ export interface JobHost {
   readonly report?: (share: number, text: string) => void;
 }
 
-/** The job and the result are plain data, in a format of the feature's own. */
+/** The job and the result are plain data, in a format of the scenario folder's own. */
 export interface JobRunner<Job = unknown, Result = unknown> {
   run(job: Job, host: JobHost): Result;
 }
