@@ -1,7 +1,7 @@
 /**
  * Brings a reloaded tab back to the moment it showed. The address has the moment only while the run is paused, because
  * browsers limit how often it may change, so the moment is saved for this tab as the page goes away. What an address cannot
- * hold is kept by shell/saved/, which starts here.
+ * hold is kept by state/saved/, which starts here.
  */
 
 import type { Client } from "#worker/client.ts";
