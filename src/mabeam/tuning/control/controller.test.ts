@@ -87,6 +87,22 @@ test.each([
     undefined,
   ],
   [
+    "halves it also after a short step that a false backlog has caused",
+    { ...OVERSHOT, control: { ...RAISED.control, from: 29 } },
+    [16, "late"],
+  ],
+  [
+    "tests a jump that is short of the bound with a step up",
+    { ...OVERSHOT, ...upTo(64), flow: flowOf(250), isQueueing: true },
+    [45, "late"],
+  ],
+  ["stays at a bound that it reached long ago", { ...OVERSHOT, isJustMoved: false }, undefined],
+  [
+    "does not halve to the value that it began with",
+    { ...OVERSHOT, control: { ...RAISED.control, from: 24, base: 16 } },
+    undefined,
+  ],
+  [
     "goes back from a value that answers less",
     { ...RAISED, ...overload(200, 70), isJustMoved: true, earlierRate: 100 },
     [4, "late"],

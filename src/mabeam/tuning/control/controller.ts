@@ -115,7 +115,8 @@ function isTooLarge(situation: Situation, { cause, from }: Control): boolean {
 
 /**
  * The first moment of a surge can show far too little capacity, so that a jump overshoots. At the bound no step up can test that,
- * so half the value is tried, unless the controller has just come from there.
+ * so half the value is tried, unless the controller has just come from there. The half may lie below the last value with a backlog,
+ * because a value that is too large keeps many requests in flight, which passes for one.
  */
 function findRetreat(situation: Situation, { cause, from, base }: Control): number | undefined {
   const { flow, range, value } = situation;

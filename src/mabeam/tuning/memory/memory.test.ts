@@ -173,6 +173,30 @@ test.each([
     DOWN,
     undefined,
   ],
+  [
+    "an outage after a user's change under a low load and one under today's",
+    missedAt(stepTo({ ...stepTo(CHANGED, 10, 32, "firm"), load: 800 }, 14, 64, "firm"), 18),
+    DOWN,
+    [32, "slo"],
+  ],
+  [
+    "an outage under a load that has barely risen since a user's change",
+    missedAt({ ...stepTo(CHANGED, 10, 64, "firm"), load: 84 }, 18),
+    DOWN,
+    [4, "slo"],
+  ],
+  [
+    "an outage under a load that has fallen since a user's change",
+    missedAt({ ...stepTo(CHANGED, 10, 64, "firm"), load: 8 }, 18),
+    DOWN,
+    [4, "slo"],
+  ],
+  [
+    "an outage after a user's change that came before any load was known",
+    missedAt({ ...changed(newMemory({ size: 4 }), 1, 64, "firm"), load: 80 }, 18),
+    DOWN,
+    undefined,
+  ],
   ["a surge after a step for a gain", surged(CHANGED), DOWN, [4, "slo"]],
   ["a minor miss that has just begun", missedAt(CHANGED, 18, MINOR), 50, undefined],
   ["a minor miss that lasts", missedAt(CHANGED, 16, MINOR), 50, [4, "slo"]],
@@ -329,9 +353,16 @@ test.each([
   ["starts at once in a surge that outlasts an undo", "rollback", 19.2, false],
   ["waits for the effect of an undo that came after the miss", "rollback", 19.8, true],
   ["waits for the effect of the controller's move", "repair", 19.2, true],
-])("before any node has settled, a wide trial %s", (_what, kind, changedS, waits) => {
+  ["waits for the effect of an undo if no surge explains the miss", "rollback", 19.2, true, false],
+])("before any node has settled, a wide trial %s", (_what, kind, changedS, waits, followsLoad = true) => {
   const memory = { ...changed(START, changedS, 16, kind), missedUs: 19.5 * S };
-  const watch = watchOf({ ...memory, misses: { ...SEVERE, followsLoad: true } }, { ms: 300, bad: 36 });
+  const watch = watchOf({ ...memory, misses: { ...SEVERE, followsLoad } }, { ms: 300, bad: 36 });
   const readings = watch.readings.map((one) => ({ ...one, ageUs: 0 }));
   expect(mayMissPass({ ...watch, readings })).toBe(waits);
+});
+
+test("a wide trial waits once the nodes have settled after an undo, and meet the objectives", () => {
+  const misses = { ...SEVERE, followsLoad: true };
+  const memory = { ...changed(START, 15, 16, "rollback"), misses, missedUs: 15.5 * S };
+  expect(mayMissPass(watchOf(memory, { ms: 100, bad: 0 }))).toBe(true);
 });

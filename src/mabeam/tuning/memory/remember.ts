@@ -77,10 +77,11 @@ export function listUndoableValues(
   memory: Memory,
   isExplained = followsRise(memory),
 ): readonly EarlierValues[] {
+  if (isExplained) return listLooseValues(memory);
   const { earlier, load } = memory;
-  const firmLoad = earlier.findLast(({ isFirm }) => isFirm)?.load ?? null;
-  const hasRisen = !isSameLoad(firmLoad, load) && Number(load) > Number(firmLoad);
-  return isExplained || hasRisen ? listLooseValues(memory) : earlier;
+  const hasRisenSince = (one: EarlierValues): boolean =>
+    load !== null && (one.load === null || (load > one.load && !isSameLoad(one.load, load)));
+  return earlier.slice(earlier.findLastIndex((one) => one.isFirm && hasRisenSince(one)) + 1);
 }
 
 /** The values from before the recent changes among these; undefined if none is recent. */

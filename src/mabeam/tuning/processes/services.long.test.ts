@@ -78,6 +78,18 @@ test.each([
   },
 );
 
+// With one connection a node drops its queue after a second, which lowers its p95 although no more requests are in time.
+test("a value that only fails sooner is rolled back, and trials on all nodes then find the cure", async () => {
+  const { isMet, lateOrFailed, values, trials } = await scored("pool", 3, 65, { edit: inverted });
+  expect(trials.find(({ purpose }) => purpose === "holdback")).toMatchObject({
+    changes: [{ value: 100 }],
+    verdict: "harmful",
+  });
+  expect(trials.findLast(({ verdict }) => verdict === "better").isClusterWide).toBe(true);
+  expect([isMet, values.pool_size >= 16 && values.pool_size <= 28]).toEqual([true, true]);
+  expect(lateOrFailed).toBeLessThanOrEqual(15_000);
+});
+
 test("an outside outage that ends during a trial on all nodes leaves the old value", async () => {
   const edit = (text) =>
     text.replace("30e6", "999e6").replace("ms <= 400", "$& && (ctx.now() < 6e6 || ctx.now() > 25e6)");
