@@ -164,7 +164,7 @@ const architecture: Architecture = {
     "course host": layer(
       "course/chapters/host/",
       [...courseModels, "catalog", "worker", "elixir files"],
-      [...workerPackages, "@cantoo/pdf-lib"],
+      [...workerPackages, "@cantoo/pdf-lib", "mediabunny"],
     ),
     // Claims are about the page's pictures, so this is the one part of the command line that draws them.
     "chapter checker": layer(

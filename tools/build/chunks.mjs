@@ -147,7 +147,7 @@ export const optionalParts = [
   { id: "workbook", test: /^node_modules\/read-excel-file\// },
   // It reads workbooks and zipped projects.
   { id: "zip", test: /^node_modules\/@zip\.js\// },
-  // The encoders of a figure's video. A browser fetches one of them.
+  // The encoders of a figure's video, of which a browser fetches one. The first also cleans the recordings of a site.
   { id: "video", test: /^node_modules\/mediabunny\// },
   { id: "gif", test: /^node_modules\/gifenc\// },
   // It cleans the PDFs of a site that the page publishes.

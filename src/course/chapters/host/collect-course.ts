@@ -4,6 +4,7 @@
  * Invariant: it reads only the files that the public text of a chapter names, and they lose their comments and metadata.
  */
 
+import { strFromU8 } from "fflate";
 import { CHAPTER_ENDING, type ChapterFile, LIST_FILE } from "#analysis/chapter-file.ts";
 import { decodeText, err, isHiddenPath, ok, type Result } from "#beam/base/index.ts";
 import type { ChapterEntry } from "#catalog/chapter-entry.ts";
@@ -16,7 +17,6 @@ import { writePublicPicture } from "../model/public-picture.ts";
 import { publicText } from "../model/public-text.ts";
 import { readChapter } from "../model/read-chapter.ts";
 import { withCodeFiles } from "./code-files.ts";
-import { writePublicMovie } from "./public-movie.ts";
 import { writePublicSvg } from "./public-svg.ts";
 
 export interface CourseSource {
@@ -101,8 +101,24 @@ async function openSvg(source: CourseSource, path: string): Promise<Result<Uint8
 async function removeMetadata(path: string, bytes: Uint8Array): Promise<Result<Uint8Array>> {
   if (!LINKABLE.test(path)) return err("such a file can hide notes or comments; link to a PDF of it");
   if (/\.pdf$/i.test(path)) return (await loadCode(() => import("./public-pdf.ts"))).writePublicPdf(bytes);
-  if (!/\.(a?png|jpe?g|gif|webp|avif|mp4|m4[av]|mov)$/i.test(path)) return ok(bytes);
-  return writePublicMovie(bytes) ?? ok(writePublicPicture(bytes));
+  if (/\.(mp[34]|m4[av]|mov|webm|og[gv]|wav)$/i.test(path))
+    return (await loadCode(() => import("./public-recording.ts"))).writePublicRecording(bytes);
+  const picture = writePublicPicture(bytes);
+  if (picture) return ok(picture);
+  const file = strFromU8(bytes, true);
+  // An AVIF picture can have parts besides its pixels, such as EXIF, and a title among its names. An animated one is a movie.
+  if (/^.{4}ftyp.{0,200}meta.{8}hdlr.{8}pict/s.test(file))
+    return /infe.{8}(?!(av01|grid|tmap)(Color|Alpha|Image)?\0)|hdlr.{8}pict.{12}(?!(PictureHandler|libavif)?\0)|moov.{4}mvhd/s.test(
+      file,
+    )
+      ? err("this picture has metadata, which may tell where it was taken; save it as JPEG or PNG")
+      : ok(bytes);
+  // Only UTF-16 text and BMP pictures have NUL bytes and no tags. A camcorder names its movies `.mts`, as TypeScript does.
+  return !file.includes("\0") || /^(\xff\xfe|\xfe\xff|BM)/.test(file)
+    ? ok(bytes)
+    : err(
+        "this file has NUL bytes, and is no picture whose metadata can be removed; save it as text, PNG, JPEG or MP4",
+      );
 }
 
 async function openFile(source: Collection, path: string): Promise<Result<Uint8Array> | undefined> {

@@ -1,6 +1,8 @@
-// Pictures, movies and PDFs as a site and a link publish them: without their metadata, and otherwise the same.
+// Pictures, recordings and PDFs as a site and a link publish them: without their metadata, and otherwise the same.
+import { readFileSync } from "node:fs";
 import { crc32 } from "node:zlib";
 import { PDFDocument, PDFString } from "@cantoo/pdf-lib";
+import { ALL_FORMATS, BufferSource, EncodedPacketSink, Input } from "mediabunny";
 import { PNG } from "pngjs";
 import { expect, test } from "vitest";
 import { ok } from "#beam/base/index.ts";
@@ -82,21 +84,66 @@ test.each(PICTURES)("a %s that is cut off anywhere keeps no metadata", async (ty
     expect(await publish(`a.${type}`, given.slice(0, end))).not.toContain("SEC");
 });
 
-const box = (type, ...parts) => big(8 + parts.join("").length) + type + parts.join("");
+const readFixture = (name) => readFileSync(`fixtures/media/${name}`, "latin1");
 
-test("a movie's metadata is erased, and its frames stay where they are", async () => {
-  const movie = (user, track) =>
-    `${box("ftyp", "isom")}${big(1)}mdat${big(20, 8)}udta${box("moov", user, box("trak", box("mdia", "a"), track))}`;
-  const free = box("free", "\0".repeat(6));
-  expect(await publish("a.mov", movie(box("udta", "SECRET"), box("meta", "SECRET")))).toBe(movie(free, free));
+/** The codec, rotation and packets of each track. */
+async function readTracks(file) {
+  const input = new Input({ source: new BufferSource(toBytes(file)), formats: ALL_FORMATS });
+  return Array.fromAsync(await input.getTracks(), async (track) => ({
+    codec: await track.getCodec(),
+    rotation: await track.getRotation?.(),
+    packets: await Array.fromAsync(new EncodedPacketSink(track).packets(), ({ data }) => toFile(data)),
+  }));
+}
+
+const APE_TAG = `${little(6)}${little(0)}Title\0SECRETAPETAGEX${[2000, 52, 1, 0, 0, 0].map(little).join("")}`;
+
+test.each([
+  ...["tags.mp3", "tags.wav", "tags.ogg", "tags.m4a", "timed.webm", "timed.mp4", "rotated.mov"].map(
+    (name) => [name, ""],
+  ),
+  ["tags.mp3", APE_TAG],
+])("%s keeps its sound and frames, and loses its tags and other tracks", async (name, trailer) => {
+  const given = readFixture(name);
+  const published = await publish(name, given + trailer);
+  expect(given).toContain("SECRET");
+  expect(published).not.toContain("SECRET");
+  expect(await readTracks(published)).toEqual(await readTracks(given));
 });
 
-test("an AVIF picture with metadata is published only on request", async () => {
-  const avif = (type) =>
-    box("ftyp", "avif") + box("meta", big(0), box("hdlr", big(0, 8), "pict"), box("infe", big(1, 8), type));
-  expect(await publish("a.avif", avif("av01"))).toBe(avif("av01"));
-  expect(await publish("a.avif", avif("Exif"))).toContain("this picture has metadata");
-  expect(await publish("a.avif", avif("Exif"), true)).toBe(avif("Exif"));
+test.each([
+  ["trimmed.mp4", "trimmed off"],
+  ["mpeg4.mp4", "codec is not supported"],
+  ["video.ogv", "codec is not supported"],
+  ["vorbis.webm", "codec is not supported"],
+  ["camcorder.mts", "is no picture"],
+  ["tiff.jpg", "is no picture"],
+  ["title.avif", "has metadata"],
+  ["animated.avif", "has metadata"],
+])("%s is published only on request", async (name, cause) => {
+  const given = readFixture(name);
+  expect(await publish(name, given)).toMatch(new RegExp(`^a.md:1: ${name}: .*${cause}.*--include-private`));
+  expect(await publish(name, given, true)).toBe(given);
+});
+
+test("a movie whose end was trimmed off is refused, because a copy would show that end", async () => {
+  // The header's duration, after its dates and time scale.
+  const given = readFixture("timed.mp4").replace(/(?<=mvhd.{16}).{4}/s, big(1));
+  expect(await publish("a.mp4", given)).toContain("trimmed off");
+});
+
+test("an AVIF picture with EXIF data is refused", async () => {
+  const given = readFixture("plain.avif").replace("av01Color", "ExifColor");
+  expect(await publish("a.avif", given)).toContain("has metadata");
+});
+
+test.each([
+  ["plain.avif", readFixture("plain.avif")],
+  ["plain.bmp", readFixture("plain.bmp")],
+  ["utf-16.csv", "\xff\xfea\0,\0b\0"],
+  ["latin-1.csv", "caf\xe9"],
+])("%s is published as it is", async (name, given) => {
+  expect(await publish(name, given)).toBe(given);
 });
 
 test("a PDF keeps its pages, links and drawings, and loses its metadata, notes and earlier versions", async () => {
@@ -129,4 +176,32 @@ test("a PDF keeps its pages, links and drawings, and loses its metadata, notes a
 test("a PDF that cannot be read is published only on request", async () => {
   expect(await publish("a.pdf", "%PDF-1.7 cut")).toMatch(/encrypted or damaged.*--include-private/);
   expect(await publish("a.pdf", "%PDF-1.7 cut", true)).toBe("%PDF-1.7 cut");
+});
+
+test.each([
+  ["a layer that is off", { OFF: [{}] }, "has hidden layers"],
+  ["layers that are off by default", { BaseState: "OFF" }, "has hidden layers"],
+  ["a layer for printing only", { Usage: { View: { ViewState: "OFF" } } }, "has hidden layers"],
+  ["content that a layer switches off", { Type: "OCMD", P: "AllOff" }, "has hidden layers"],
+  ["content that an expression switches off", { Type: "OCMD", VE: ["Not", {}] }, "has hidden layers"],
+  ["an embedded movie", { Type: "Filespec", EF: {} }, "embeds a recording"],
+  ["layers that are all shown", { BaseState: "ON", OFF: [] }, "%PDF"],
+])("a PDF with %s", async (_, entries, expected) => {
+  const pdf = await PDFDocument.create();
+  pdf
+    .addPage()
+    .node.normalizedEntries()
+    .Resources.set(pdf.context.obj("Properties"), pdf.context.obj({ a: entries }));
+  expect(await publish("a.pdf", toFile(await pdf.save()))).toContain(expected);
+});
+
+test("a PDF's photo loses its metadata inside another filter", async () => {
+  const pdf = await PDFDocument.create();
+  const { context } = pdf;
+  const wrapped = Buffer.from(jpeg(segment("\xfe", "SECRET"), SCAN), "latin1").toString("hex");
+  const photo = context.stream(wrapped, { Filter: ["ASCIIHexDecode", "DCTDecode"] });
+  pdf.addPage().node.newXObject("Photo", context.register(photo));
+  const published = await publish("a.pdf", toFile(await pdf.save()));
+  expect(published).toContain("/Filter [ /DCTDecode ]");
+  expect(published).toContain(jpeg(SCAN));
 });

@@ -4,6 +4,7 @@
  */
 
 import {
+  decodePDFRawStream,
   PDFArray,
   PDFDict,
   PDFDocument,
@@ -47,13 +48,43 @@ function cleanDictionary(dict: PDFDict): void {
     if (!isShown(annotations.lookup(index))) annotations.remove(index);
 }
 
-/** Cleans every object that the catalog leads to, and deletes the others. */
-function cleanDocument({ context }: PDFDocument): void {
+/** The cause, if the dictionary hides a layer or embeds a file, such as a movie with its tags. */
+function whyRefused(dict: PDFDict): string | undefined {
+  const hidden = dict.lookup(PDFName.of("OFF"));
+  const hasHiddenLayer =
+    (hidden instanceof PDFArray && hidden.size() > 0) ||
+    ["BaseState", "ViewState"].some((key) => readName(dict, key) === "/OFF") ||
+    // A membership dictionary can hide content while its layers are shown.
+    (readName(dict, "Type") === "/OCMD" &&
+      (dict.has(PDFName.of("VE")) || readName(dict, "P").endsWith("Off")));
+  if (hasHiddenLayer) return "this PDF has hidden layers; delete them and export it again";
+  return dict.has(PDFName.of("EF"))
+    ? "this PDF embeds a recording or another file; link to that file instead"
+    : undefined;
+}
+
+/** TeX embeds a photo's file whole, and ReportLab wraps it in a further filter. */
+function cleanPhoto({ dict, contents }: PDFRawStream): PDFRawStream {
+  const wrapping = dict.context.obj({});
+  for (const key of [PDFName.of("Filter"), PDFName.of("DecodeParms")]) {
+    const values = dict.lookup(key);
+    if (!(values instanceof PDFArray)) continue;
+    wrapping.set(key, dict.context.obj(values.asArray().slice(0, -1)));
+    dict.set(key, dict.context.obj(values.asArray().slice(-1)));
+  }
+  const photo = decodePDFRawStream(PDFRawStream.of(wrapping, contents)).decode();
+  return PDFRawStream.of(dict, writePublicPicture(photo) ?? photo);
+}
+
+/** Cleans every object that the catalog leads to, and deletes the others. It returns the cause of a refusal. */
+function cleanDocument({ context }: PDFDocument): string | undefined {
   const reached = new Set([context.trailerInfo.Root]);
   for (const object of reached) {
     if (object instanceof PDFRef) reached.add(context.lookup(object));
     if (object instanceof PDFStream) reached.add(object.dict);
     if (object instanceof PDFDict) cleanDictionary(object);
+    const cause = object instanceof PDFDict && whyRefused(object);
+    if (cause) return cause;
     const inner =
       object instanceof PDFDict ? object.values() : object instanceof PDFArray ? object.asArray() : [];
     for (const one of inner) reached.add(one);
@@ -61,17 +92,17 @@ function cleanDocument({ context }: PDFDocument): void {
   delete context.trailerInfo.Info;
   for (const [reference, object] of context.enumerateIndirectObjects()) {
     if (!reached.has(reference)) context.delete(reference);
-    // TeX embeds a photo's file whole.
     else if (object instanceof PDFRawStream && readName(object.dict, "Filter").includes("/DCTDecode"))
-      context.assign(reference, PDFRawStream.of(object.dict, writePublicPicture(object.contents)));
+      context.assign(reference, cleanPhoto(object));
   }
+  return undefined;
 }
 
 export async function writePublicPdf(bytes: Uint8Array): Promise<Result<Uint8Array>> {
   try {
     const pdf = await PDFDocument.load(bytes, { updateMetadata: false, throwOnInvalidObject: true });
-    cleanDocument(pdf);
-    return ok(await pdf.save({ updateFieldAppearances: false }));
+    const cause = cleanDocument(pdf);
+    return cause ? err(cause) : ok(await pdf.save({ updateFieldAppearances: false }));
   } catch {
     return err("this PDF is encrypted or damaged, so its comments cannot be removed; export it again");
   }

@@ -122,16 +122,18 @@ function writeGif(file: string): string {
   return `${kept};`;
 }
 
-/** The format is told by the contents, as a browser tells it. Any other file stays as it is. */
-function writePicture(file: string): string {
+/** The format is told by the contents, as a browser tells it. Undefined for any other file. */
+function writePicture(file: string): string | undefined {
   if (file.startsWith(PNG_SIGNATURE)) return writePng(file);
   if (file.startsWith("\xff\xd8\xff")) return writeJpeg(file);
   if (/^RIFF.{4}WEBP/s.test(file)) return writeWebp(file);
-  return /^GIF8[79]a/.test(file) ? writeGif(file) : file;
+  return /^GIF8[79]a/.test(file) ? writeGif(file) : undefined;
 }
 
-export const writePublicPicture = (bytes: Uint8Array): Uint8Array =>
-  strToU8(writePicture(strFromU8(bytes, true)), true);
+export function writePublicPicture(bytes: Uint8Array): Uint8Array | undefined {
+  const picture = writePicture(strFromU8(bytes, true));
+  return picture === undefined ? undefined : strToU8(picture, true);
+}
 
 /** Cleans each picture that a text holds as a `data:` address. One that is not valid base64 is never drawn. */
 export function writePublicDataAddresses(text: string): string {
@@ -139,7 +141,8 @@ export function writePublicDataAddresses(text: string): string {
   const address = /(data:image\/[\w-]+;(?:[\w=.-]+;)*base64,)((?:[a-z\d+/=\s]+|&#\w+;|%[\da-f]{2})*)/gi;
   return text.replace(address, (_, prefix: string, data: string) => {
     try {
-      return prefix + btoa(writePicture(atob(decodeURIComponent(data.replace(/&#\w+;/g, "")))));
+      const file = atob(decodeURIComponent(data.replace(/&#\w+;/g, "")));
+      return prefix + btoa(writePicture(file) ?? file);
     } catch {
       return prefix;
     }
