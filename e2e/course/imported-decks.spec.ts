@@ -93,7 +93,7 @@ test("Download refuses a block that is not understood, and Edit opens at its lin
   expect(place).toEqual({ selected: "::: solution", isScrolled: true });
 });
 
-test("Teach opens a deck, whose zip has a cleaned PDF and comes with advice", async ({ page }) => {
+test("Teach opens a deck, whose zip has a cleaned PDF and movie, and comes with advice", async ({ page }) => {
   const pdf = await PDFDocument.create();
   pdf.addPage();
   pdf.setAuthor("PRIVATE");
@@ -105,15 +105,19 @@ test("Teach opens a deck, whose zip has a cleaned PDF and comes with advice", as
   await choose(
     teach.getByLabel("Chapter file"),
     "deck.md",
-    "# One\n\n---\n\n[Paper](paper.pdf)\n\n![A tree](tree.png)\n",
+    "# One\n\n---\n\n[Paper](paper.pdf) [Talk](talk.mp4)\n\n![A tree](tree.png)\n",
   );
   await button(page, "Publish").click();
   await choose(page.getByLabel("Missing files"), "paper.pdf", await pdf.save());
   await expect(page.getByText("“paper.pdf” is not beside")).toHaveCount(0);
+  await choose(page.getByLabel("Missing files"), "talk.mp4", readFileSync("fixtures/media/timed.mp4"));
+  await expect(page.getByText("“talk.mp4” is not beside")).toHaveCount(0);
   const download = page.waitForEvent("download");
   await choose(page.getByLabel("Missing files"), "tree.png", readFileSync("public/icon-192.png"));
   const site = unzipSync(readFileSync(await (await download).path()));
   const published = await PDFDocument.load(site["course/paper.pdf"] ?? "");
   expect([published.getPageCount(), published.getAuthor()]).toEqual([1, undefined]);
+  const movie = Buffer.from(site["course/talk.mp4"] ?? []);
+  expect([movie.includes("avc1"), movie.includes("SECRET")]).toEqual([true, false]);
   await expect(page.getByText("Unzip deck-site.zip").first()).toBeVisible();
 });

@@ -116,7 +116,6 @@ test.each([
   ["mpeg4.mp4", "codec is not supported"],
   ["video.ogv", "codec is not supported"],
   ["vorbis.webm", "codec is not supported"],
-  ["camcorder.mts", "is no picture"],
   ["tiff.jpg", "is no picture"],
   ["title.avif", "has metadata"],
   ["animated.avif", "has metadata"],
@@ -130,6 +129,10 @@ test("a movie whose end was trimmed off is refused, because a copy would show th
   // The header's duration, after its dates and time scale.
   const given = readFixture("timed.mp4").replace(/(?<=mvhd.{16}).{4}/s, big(1));
   expect(await publish("a.mp4", given)).toContain("trimmed off");
+});
+
+test("a movie under a name of code is refused", async () => {
+  expect(await publish("camcorder.mts", readFixture("timed.mp4"))).toContain("is no picture");
 });
 
 test("an AVIF picture with EXIF data is refused", async () => {
