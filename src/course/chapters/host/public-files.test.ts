@@ -131,6 +131,34 @@ test("a movie whose end was trimmed off is refused, because a copy would show th
   expect(await publish("a.mp4", given)).toContain("trimmed off");
 });
 
+test("a camcorder's movie, which has the place in its frames, is refused", async () => {
+  const given = readFixture("timed.mp4").replace("x264 - ", "\x0c\x9a\x66MDPM");
+  expect(await publish("a.mp4", given)).toContain("where it was filmed");
+});
+
+test("an MP3 file that changes its sample rate is refused, and not cut short", async () => {
+  const given = readFixture("tags.mp3") + readFixture("faster.mp3");
+  expect(await publish("a.mp3", given)).toContain("encode it again");
+});
+
+test.each([
+  ["metadata", "uuidSECRETjp2c", "JPEG 2000 picture with metadata"],
+  ["none", "jp2hjp2cuuid", "%PDF"],
+])("a PDF's JPEG 2000 picture with %s", async (_, picture, expected) => {
+  const pdf = await PDFDocument.create();
+  const stream = pdf.context.register(pdf.context.stream(picture, { Filter: "JPXDecode" }));
+  pdf.addPage().node.setXObject(pdf.context.obj("Photo"), stream);
+  expect(await publish("a.pdf", toFile(await pdf.save()))).toContain(expected);
+});
+
+test("an SVG file's embedded SVG is cleaned too, and an embedded AVIF picture is refused", async () => {
+  const embed = (type, file) => `<svg><image href="data:image/${type};base64,${btoa(file)}"/></svg>`;
+  expect(await publish("a.svg", embed("svg+xml", "<svg><!-- SECRET --><text>caf\xc3\xa9</text></svg>"))).toBe(
+    embed("svg+xml", "<svg><text>caf\xc3\xa9</text></svg>"),
+  );
+  expect(await publish("a.svg", embed("avif", readFixture("title.avif")))).toContain("embed a JPEG or PNG");
+});
+
 test("a movie under a name of code is refused", async () => {
   expect(await publish("camcorder.mts", readFixture("timed.mp4"))).toContain("is no picture");
 });

@@ -15,6 +15,7 @@ import {
   PDFRef,
   PDFStream,
 } from "@cantoo/pdf-lib";
+import { strFromU8 } from "fflate";
 import { err, ok, type Result } from "#beam/base/index.ts";
 import { writePublicPicture } from "../model/public-picture.ts";
 
@@ -63,6 +64,13 @@ function whyRefused(dict: PDFDict): string | undefined {
     : undefined;
 }
 
+/** A JPEG 2000 picture keeps EXIF and XMP in boxes of these types, before its pixels. */
+function hasTaggedPhoto({ dict, contents }: PDFRawStream): boolean {
+  if (!readName(dict, "Filter").includes("/JPXDecode")) return false;
+  const [boxes = ""] = strFromU8(contents, true).split("jp2c", 1);
+  return /uuid|xml /.test(boxes);
+}
+
 /** TeX embeds a photo's file whole, and ReportLab wraps it in a further filter. */
 function cleanPhoto({ dict, contents }: PDFRawStream): PDFRawStream {
   const wrapping = dict.context.obj({});
@@ -85,6 +93,8 @@ function cleanDocument({ context }: PDFDocument): string | undefined {
     if (object instanceof PDFDict) cleanDictionary(object);
     const cause = object instanceof PDFDict && whyRefused(object);
     if (cause) return cause;
+    if (object instanceof PDFRawStream && hasTaggedPhoto(object))
+      return "this PDF has a JPEG 2000 picture with metadata; export it with JPEG pictures";
     const inner =
       object instanceof PDFDict ? object.values() : object instanceof PDFArray ? object.asArray() : [];
     for (const one of inner) reached.add(one);

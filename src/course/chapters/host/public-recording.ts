@@ -59,6 +59,19 @@ async function isTrimmed(input: Input, file: string): Promise<boolean> {
   return storedSeconds > playedSeconds + PADDING_SECONDS_MAX;
 }
 
+/** Camcorders write the time and the place into the frames themselves, after this mark. */
+const CAMCORDER_MARK = "\x0c\x9a\x66MDPM";
+/** The room for an MP3 file's first frame, which describes it, and for a short tag at its end. */
+const MP3_EXTRAS_BYTES = 2_000;
+
+/** The library stops where an MP3 file changes its sample rate, as a joined one may. `file` begins with a tag, or with sound. */
+function isMp3Whole(file: string, copy: ArrayBuffer): boolean {
+  const sizeDigits = file.startsWith("ID3") ? strToU8(file.slice(6, 10), true) : [];
+  const start = [...sizeDigits].reduce((size, digit) => 128 * size + digit, 0);
+  const [sound = ""] = file.slice(start).split("APETAGEX", 1);
+  return sound.length < copy.byteLength + MP3_EXTRAS_BYTES;
+}
+
 async function canCopyTracks(input: Input, file: string): Promise<boolean> {
   const tracks = await input.getTracks();
   // The library overlooks Ogg streams that it cannot read, such as video. Each stream has one first page.
@@ -74,6 +87,7 @@ async function copyTracks(bytes: Uint8Array): Promise<Result<Uint8Array>> {
   const Format = FORMATS.get(await input.getFormat());
   if (!Format || !(await canCopyTracks(input, file))) return err(UNREADABLE);
   if (await isTrimmed(input, file)) return err("this recording still holds parts that were trimmed off");
+  if (file.includes(CAMCORDER_MARK)) return err("this movie's frames may tell where it was filmed");
   const output = new Output({ format: new Format(), target: new BufferTarget() });
   // A composable conversion copies no tags.
   const conversion = await Conversion.init({
@@ -88,7 +102,9 @@ async function copyTracks(bytes: Uint8Array): Promise<Result<Uint8Array>> {
   await output.start();
   await conversion.execute();
   await output.finalize();
-  return output.target.buffer ? ok(new Uint8Array(output.target.buffer)) : err(UNREADABLE);
+  const copy = output.target.buffer;
+  if (!copy || (Format === Mp3OutputFormat && !isMp3Whole(file, copy))) return err(UNREADABLE);
+  return ok(new Uint8Array(copy));
 }
 
 export async function writePublicRecording(bytes: Uint8Array): Promise<Result<Uint8Array>> {

@@ -89,6 +89,11 @@ function writeElement(
   return inner.length === 0 ? `<${tag}/>` : `<${tag}>${inner.join("")}</${name}>`;
 }
 
+function writeEmbeddedSvg(file: string): string {
+  const svg = writePublicSvg(file);
+  return svg.ok ? svg.value : file;
+}
+
 export function writePublicSvg(text: string): Result<string> {
   const parsed = parseXml(text);
   if (!parsed.ok) return err(`it is not a valid SVG file (${parsed.error})`);
@@ -99,7 +104,9 @@ export function writePublicSvg(text: string): Result<string> {
   const visible = writeElement(root, isDrawn, hidden);
   const used = new Set(visible.match(/(?<=#)[^\s"'()]+/g));
   const unused = hidden.filter((layer) => !listIds(layer).some((id) => used.has(id)));
-  const markup = writePublicDataAddresses(writeElement(root, isDrawn, unused));
+  const markup = writePublicDataAddresses(writeElement(root, isDrawn, unused), writeEmbeddedSvg);
+  if (/data:image\/(avif|hei[cf]|jxl|tiff)/i.test(markup))
+    return err("it embeds a picture whose metadata cannot be removed; embed a JPEG or PNG");
   const declarations = [...entities]
     .filter(([reference]) => markup.includes(reference))
     .map(([reference, value]) => `<!ENTITY ${reference.slice(1, -1)} ${quote(value)}>`);

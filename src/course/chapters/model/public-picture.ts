@@ -136,13 +136,13 @@ export function writePublicPicture(bytes: Uint8Array): Uint8Array | undefined {
 }
 
 /** Cleans each picture that a text holds as a `data:` address. One that is not valid base64 is never drawn. */
-export function writePublicDataAddresses(text: string): string {
+export function writePublicDataAddresses(text: string, writeOther = (file: string): string => file): string {
   // Inkscape breaks the lines of an attribute with a character reference.
-  const address = /(data:image\/[\w-]+;(?:[\w=.-]+;)*base64,)((?:[a-z\d+/=\s]+|&#\w+;|%[\da-f]{2})*)/gi;
+  const address = /(data:image\/[\w+-]+;(?:[\w=.-]+;)*base64,)((?:[a-z\d+/=\s]+|&#\w+;|%[\da-f]{2})*)/gi;
   return text.replace(address, (_, prefix: string, data: string) => {
     try {
       const file = atob(decodeURIComponent(data.replace(/&#\w+;/g, "")));
-      return prefix + btoa(writePicture(file) ?? file);
+      return prefix + btoa(writePicture(file) ?? writeOther(file));
     } catch {
       return prefix;
     }
