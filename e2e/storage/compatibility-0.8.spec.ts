@@ -57,7 +57,6 @@ test.describe("the database of 0.8.0", () => {
     await expect(panel.getByRole("region", { name: worded("Failing run") })).toContainText("5 of 10 inputs");
   });
 
-  // The stored key of a platform run lists its parameters, so a new one has to be left out of today's key.
   for (const [kind, scenario, seed, difference] of [
     ["features", "platform", 6, /security/i],
     ["branch", "bully-election", 8, /crash node n2\s+omitted\s+applied/],

@@ -10,7 +10,7 @@ import { type Comparison, createComparison } from "./comparison.ts";
 import { runStore, uiStore } from "./hooks.ts";
 import { hashOfSpec, specOfHash } from "./run-spec.ts";
 import type { Item } from "./saved/items.ts";
-import { followChosen, identifyRun } from "./saved/measurements.ts";
+import { followChosen, identifyRun, type RunIdentity } from "./saved/measurements.ts";
 import { deleteWork, findItemsUnder, listWork, loadSavedFile, saveItem } from "./saved/saved-work.ts";
 import { recall, remember, tabId } from "./saved/tab.ts";
 import type { Session } from "./session.ts";
@@ -89,7 +89,9 @@ function keepComparison(session: Session, comparison: Comparison): void {
   const restore = async (): Promise<void> => {
     const items = isWanted() ? await findItemsUnder(KEY) : [];
     if (!isWanted()) return;
-    const ofRun = items.filter(({ data }) => (data as SavedComparison).baseKey === identifyOpenRun(session));
+    const ofRun = items.filter(({ data }) =>
+      identifyOpenRun(session)?.matches((data as SavedComparison).baseKey),
+    );
     const item = ofRun.find(({ tab }) => tab === tabId()) ?? ofRun[0];
     if (item !== undefined) await resume(item);
     // A reload has opened the panel again, but on another run.
@@ -113,7 +115,7 @@ function keepComparison(session: Session, comparison: Comparison): void {
 function whenRunIsOpen(session: Session, { data }: Item, start: () => void): void {
   const { openRequests } = runStore.getState();
   const check = (): void => {
-    const isOpen = identifyOpenRun(session) === (data as SavedComparison).baseKey;
+    const isOpen = identifyOpenRun(session)?.matches((data as SavedComparison).baseKey);
     if (isOpen || runStore.getState().openRequests !== openRequests) unsubscribe();
     if (isOpen) start();
   };
@@ -121,9 +123,9 @@ function whenRunIsOpen(session: Session, { data }: Item, start: () => void): voi
   check();
 }
 
-function identifyOpenRun({ client }: Session): string {
+function identifyOpenRun({ client }: Session): RunIdentity | undefined {
   const { run, timeline } = runStore.getState().assigns;
-  if (run === undefined) return "";
+  if (run === undefined) return undefined;
   const { scenario, seed, parameters } = run;
   const { defects = [] } = client.settings();
   return identifyRun(
@@ -134,9 +136,11 @@ function identifyOpenRun({ client }: Session): string {
 
 function save(session: Session, { a, b, variation }: CompareState): void {
   const link = session.linkHash();
+  const baseKey = identifyOpenRun(session)?.key;
   // In front of a chapter or a lab, the address is not that of the run.
-  if (a === null || b === null || variation === null || !link.startsWith("#/run/")) return;
-  const data: SavedComparison = { link, baseKey: identifyOpenRun(session), variation };
+  if (a === null || b === null || variation === null || baseKey === undefined || !link.startsWith("#/run/"))
+    return;
+  const data: SavedComparison = { link, baseKey, variation };
   const files = [
     ...new Set([a, b].flatMap(({ parameters = {} }) => Object.values(parameters).filter(isReference))),
   ];

@@ -4,9 +4,12 @@
  * Invariant: an item never changes, and its key ends in the hash of its data. So all tabs share it, and none replaces another's.
  */
 
+import * as v from "valibot";
 import { createStore, type StoreApi } from "zustand/vanilla";
 import { isReference } from "#beam/world/attachments.ts";
 import { ENGINE_VERSION } from "#beam/world/engine.ts";
+import { migrateParameters } from "#beam/world/migration.ts";
+import { overridesIn } from "#beam/world/parameter-defaults.ts";
 import type { ParameterSpec, Parameters } from "#beam/world/scenario.ts";
 import type { RunSpec } from "#worker/compare-protocol.ts";
 import { uiStore } from "../hooks.ts";
@@ -17,8 +20,6 @@ import { remember } from "./tab.ts";
 
 export interface Measurement {
   readonly kind: MeasurementKind;
-  /** What it is found by. */
-  readonly subject: unknown;
   readonly title: string;
   readonly detail: string;
   /** Of its runs. The files that they name are kept with it. */
@@ -33,40 +34,49 @@ export const chosenMeasurement: StoreApi<{ readonly item: Item | null }> = creat
   item: null,
 }));
 
-/** Keys that earlier releases have stored lack these parameters, so a key names one only if it differs from its default. */
-const LATER_PARAMETERS: readonly string[] = ["approvedRange"];
+const PARAMETER = v.tuple([v.string(), v.union([v.string(), v.number(), v.boolean()])]);
+const RUN_KEY = v.pipe(v.string(), v.parseJson(), v.looseTuple([v.string(), v.number(), v.array(PARAMETER)]));
 
-/**
- * A key for a run, whose parameters must include the defaults. It survives reopening the run from its link, which may reorder
- * fields and drop default values.
- */
+export interface RunIdentity {
+  /** It survives reopening the run from its link, which may reorder fields and drop default values. */
+  readonly key: string;
+  /** Whether a stored key is that of this run. */
+  readonly matches: (storedKey: string) => boolean;
+}
+
+/** A key names only the parameters that differ from their defaults, so a parameter that is added later does not change it. */
 export function identifyRun(
   { scenario, seed, parameters = {}, defects = [], inputs }: RunSpec,
   specs: readonly ParameterSpec[],
-): string {
-  const isImplied = ([name, value]: readonly [string, unknown]): boolean =>
-    LATER_PARAMETERS.includes(name) && specs.some((spec) => spec.name === name && spec.initial === value);
-  const named = Object.entries(parameters).filter((entry) => !isImplied(entry));
+): RunIdentity {
   const sorted = (fields: object): unknown => Object.entries(fields).sort();
+  // A user's code is the default of its own parameter, but tells runs apart.
+  const implied = specs.filter(({ initial }) => !isReference(initial));
+  const listChanged = (given: Parameters): unknown =>
+    sorted(overridesIn(implied, migrateParameters(specs, given)));
   const actions = inputs.map(({ atUs, action }) => [atUs, sorted(action)]);
-  return JSON.stringify([scenario, seed, named.sort(), defects, actions]);
+  const key = JSON.stringify([scenario, seed, listChanged(parameters), defects, actions]);
+  const matches = (storedKey: string): boolean => {
+    const { success, output: fields } = v.safeParse(RUN_KEY, storedKey);
+    // Up to 0.8.0, a key named every parameter.
+    return success && JSON.stringify(fields.with(2, listChanged(Object.fromEntries(fields[2])))) === key;
+  };
+  return { key, matches };
 }
 
-const prefixOf = (kind: MeasurementKind, subject: unknown): string => `${kind}.${hashOfJson(subject)}.`;
-
-export function saveMeasurement({ kind, subject, title, detail, parameters, data: own }: Measurement): void {
+export function saveMeasurement({ kind, title, detail, parameters, data: own }: Measurement): void {
   // An embedded page has no list to delete it from.
   if (uiStore.getState().display.frame === "embed") return;
   const data = { ...own, engine: ENGINE_VERSION };
-  const key = prefixOf(kind, subject) + hashOfJson(data);
+  const key = `${kind}.${hashOfJson(data)}`;
   const files = Object.values(parameters).filter(isReference);
   remember(kind, key);
   saveItem({ key, kind, title, detail, files, data }, { isImmutable: true });
 }
 
 /** Newest first. */
-export function findMeasurements(kind: MeasurementKind, subject: unknown): Promise<readonly Item[]> {
-  return findItemsUnder(prefixOf(kind, subject));
+export function findMeasurements(kind: MeasurementKind): Promise<readonly Item[]> {
+  return findItemsUnder(`${kind}.`);
 }
 
 /** The data of an item that is about to be shown. Its files become available, so that its runs can be opened. */

@@ -14,8 +14,6 @@ import { writeSeconds } from "../../state/virtual-time.ts";
 
 type SavedSeedSearch = Pick<ExperimentState, "hunt" | "shrink">;
 
-const SUBJECT = "panel";
-
 export function keepExperiments(store: ExperimentStore): void {
   let isRestoring = false;
   const show = (item: Item): void => {
@@ -28,7 +26,7 @@ export function keepExperiments(store: ExperimentStore): void {
     isRestoring = false;
   };
   const restore = async (kind: "seeds" | "seedSearch", isEmpty: () => boolean): Promise<void> => {
-    const items = isEmpty() ? await findMeasurements(kind, SUBJECT) : [];
+    const items = isEmpty() ? await findMeasurements(kind) : [];
     const item = items.find(({ key }) => key === recall(kind)) ?? items[0];
     if (item !== undefined && isEmpty()) show(item);
   };
@@ -57,7 +55,7 @@ function saveSeeds({ measure }: ExperimentState): void {
   if (measure === null || measure.runs.length === 0) return;
   const { scenario, untilUs, parameters } = measure.plan.sweep;
   const detail = `${pluralize(measure.runs.length, "seed")} of ${writeSeconds(untilUs)} s`;
-  saveMeasurement({ kind: "seeds", subject: SUBJECT, title: scenario, detail, parameters, data: measure });
+  saveMeasurement({ kind: "seeds", title: scenario, detail, parameters, data: measure });
 }
 
 function saveSeedSearch({ hunt, shrink }: ExperimentState): void {
@@ -65,7 +63,6 @@ function saveSeedSearch({ hunt, shrink }: ExperimentState): void {
   const { found, seeds } = hunt.progress;
   saveMeasurement({
     kind: "seedSearch",
-    subject: SUBJECT,
     title: hunt.request.scenario,
     detail:
       found === null

@@ -7,12 +7,12 @@ import { findMeasurements, followChosen } from "../../state/saved/measurements.t
 interface SavedResult {
   /** Whether the page has no result, and nothing is running that would be replaced. */
   readonly isWanted: () => boolean;
-  /** Chooses among the subject's items, which come newest first. */
+  /** Chooses among the items of its kind, which come newest first. */
   readonly pick: (items: readonly Item[]) => Item | undefined;
   readonly show: (item: Item) => void;
 }
 
-/** Returns whether the saved results of this subject have been looked through. */
+/** Looks again whenever `subject` changes. Returns whether the saved results have been looked through for it. */
 export function useSavedResult(kind: MeasurementKind, subject: string, handlers: SavedResult): boolean {
   const latest = useRef(handlers);
   useEffect(() => {
@@ -23,7 +23,7 @@ export function useSavedResult(kind: MeasurementKind, subject: string, handlers:
   useEffect(() => {
     let isCurrent = true;
     const look = async (): Promise<void> => {
-      const items = latest.current.isWanted() ? await findMeasurements(kind, subject) : [];
+      const items = latest.current.isWanted() ? await findMeasurements(kind) : [];
       if (!isCurrent) return;
       const item = latest.current.isWanted() ? latest.current.pick(items) : undefined;
       if (item !== undefined) latest.current.show(item);

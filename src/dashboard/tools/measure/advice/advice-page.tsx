@@ -20,6 +20,7 @@ import { type PlainColumn, PlainTable } from "../../../parts/plain-table.tsx";
 import { Button } from "../../../parts/widgets/button.tsx";
 import { EmptyState } from "../../../parts/widgets/empty-state.tsx";
 import { runStore, uiStore } from "../../../state/hooks.ts";
+import type { RunIdentity } from "../../../state/saved/measurements.ts";
 import { useSession } from "../../../state/session-context.tsx";
 import { addNotice, setPage } from "../../../state/ui-store.ts";
 import { parseTime } from "../../../state/url-state.ts";
@@ -73,7 +74,7 @@ interface AdvicePageProps extends Pick<PageProps<"advice">, "params" | "setParam
 
 function AdvicePage({ space, params, setParams }: AdvicePageProps): ReactNode {
   const session = useSession();
-  const { base, baseKey } = useBaseRun();
+  const { base, identity } = useBaseRun();
   const search = useStore(adviceStore, (state) => (isAbout(state.search, base) ? state.search : null));
   const [openedUs] = useState(() => runStore.getState().assigns.run?.nowUs ?? 0);
   const until = String(params["until"] ?? defaultUntilS(base, openedUs));
@@ -83,12 +84,12 @@ function AdvicePage({ space, params, setParams }: AdvicePageProps): ReactNode {
     const plan = planOf(space, base, until);
     setProblem(plan.ok ? undefined : plan.error);
     setParams({ until });
-    if (plan.ok) void searchAndAnnounce(plan.value, baseKey, session.linkHash());
+    if (plan.ok) void searchAndAnnounce(plan.value, identity.key, session.linkHash());
   };
-  const hasLooked = useSavedSearch(base, baseKey, until);
+  const hasLooked = useSavedSearch(base, identity, until);
   useEffect(() => {
     if (params["starts"] !== true || !hasLooked) return;
-    if (search?.baseKey === baseKey && search.status !== "stopped")
+    if (search && identity.matches(search.baseKey) && search.status !== "stopped")
       setParams({ until: search.plan.run.untilUs / SECOND_US });
     else start();
   });
@@ -98,7 +99,7 @@ function AdvicePage({ space, params, setParams }: AdvicePageProps): ReactNode {
     if (isRunning) stopSearch();
     else start();
   };
-  const hint = chooseHint(search, base, baseKey);
+  const hint = chooseHint(search, base, identity);
   return (
     <section className="part-page sweep advice" aria-label="Find good values">
       <div className="sweep-bar">
@@ -173,8 +174,8 @@ function NoResults({
   );
 }
 
-function chooseHint(search: StartedSearch | null, { parameters }: BaseRun, baseKey: string): string {
-  if (search && search.baseKey !== baseKey) return "The run has changed since this search began.";
+function chooseHint(search: StartedSearch | null, { parameters }: BaseRun, identity: RunIdentity): string {
+  if (search && !identity.matches(search.baseKey)) return "The run has changed since this search began.";
   return parameters[RANGES_PARAMETER.name]
     ? "The search ignores this run’s ranges, and covers each variable’s own limits."
     : "";
@@ -185,14 +186,15 @@ function isAbout(search: StartedSearch | null, base: BaseRun): boolean {
 }
 
 /** Shows the saved search that fits the page best. Returns whether the saved ones have been looked through. */
-function useSavedSearch(base: BaseRun, baseKey: string, until: string): boolean {
+function useSavedSearch(base: BaseRun, identity: RunIdentity, until: string): boolean {
   return useSavedResult("search", subjectOf(base), {
     isWanted() {
       const { search } = adviceStore.getState();
       return !isAbout(search, base) && search?.status !== "running";
     },
-    pick(items) {
-      const ofRun = items.filter(({ data }) => (data as StartedSearch).baseKey === baseKey);
+    pick(all) {
+      const items = all.filter(({ data }) => isAbout(data as StartedSearch, base));
+      const ofRun = items.filter(({ data }) => identity.matches((data as StartedSearch).baseKey));
       const untilUs = parseTime("the end", until);
       return (
         ofRun.find(({ data }) => (data as StartedSearch).plan.run.untilUs === untilUs) ?? ofRun[0] ?? items[0]

@@ -69,14 +69,7 @@ function update(search: StartedSearch): void {
   if (status !== "running" && state.runs.length > 0) {
     const title = `${scenario}: ${plan.variables.map(labelVariable).join(", ")}`;
     const detail = `${pluralize(state.runs.length, "run")} of ${writeSeconds(untilUs)} s${status === "stopped" ? ", stopped" : ""}`;
-    saveMeasurement({
-      kind: "search",
-      subject: subjectOf(plan.run),
-      title,
-      detail,
-      parameters,
-      data: search,
-    });
+    saveMeasurement({ kind: "search", title, detail, parameters, data: search });
   }
   adviceStore.setState({ search });
 }

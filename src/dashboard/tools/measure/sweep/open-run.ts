@@ -5,15 +5,15 @@ import type { SweepRun } from "#analysis/experiments/sweep-runs.ts";
 import { runStore, uiStore, useAssigns, useRun } from "../../../state/hooks.ts";
 import { firstPageOfRun, type PageId } from "../../../state/navigation/index.ts";
 import { compareOnArrival } from "../../../state/open-moment.ts";
-import { identifyRun } from "../../../state/saved/measurements.ts";
+import { identifyRun, type RunIdentity } from "../../../state/saved/measurements.ts";
 import { markRunSaved } from "../../../state/saved/tab.ts";
 import type { Session } from "../../../state/session.ts";
 import { useSession } from "../../../state/session-context.tsx";
 import { addNotice, addRunProblem, dismissNotice, isLocked } from "../../../state/ui-store.ts";
 import type { BaseRun } from "./form.ts";
 
-/** The open run, and the key that identifies it. */
-export function useBaseRun(): { readonly base: BaseRun; readonly baseKey: string } {
+/** The open run, and what identifies it in saved results. */
+export function useBaseRun(): { readonly base: BaseRun; readonly identity: RunIdentity } {
   const { client } = useSession();
   const scenario = useRun((run) => run.scenario) ?? "";
   const seed = useRun((run) => run.seed) ?? 0;
@@ -22,7 +22,7 @@ export function useBaseRun(): { readonly base: BaseRun; readonly baseKey: string
   const inputs = useAssigns("timeline", (timeline) => timeline.inputs) ?? client.inputs();
   const { parameters = {}, defects = [] } = client.settings();
   const base = { scenario, seed, parameters, defects, inputs };
-  return { base, baseKey: identifyRun({ ...base, parameters: resolved }, specs) };
+  return { base, identity: identifyRun({ ...base, parameters: resolved }, specs) };
 }
 
 /** The page on which to show a run: the one that the user came from, or else the run's first page. */

@@ -16,6 +16,7 @@ import { Button } from "../../../parts/widgets/button.tsx";
 import { EmptyState } from "../../../parts/widgets/empty-state.tsx";
 import { runStore, uiStore } from "../../../state/hooks.ts";
 import type { Item } from "../../../state/saved/items.ts";
+import type { RunIdentity } from "../../../state/saved/measurements.ts";
 import { recall } from "../../../state/saved/tab.ts";
 import { useSession } from "../../../state/session-context.tsx";
 import { setPage } from "../../../state/ui-store.ts";
@@ -35,14 +36,16 @@ const BACK_LABEL = "Back to the sweep";
 
 export function PageComponent({ assigns: { factors }, params, setParams }: PageProps<"sweep">): ReactNode {
   const session = useSession();
-  const { base, baseKey } = useBaseRun();
+  const { base, identity } = useBaseRun();
   const [openedUs] = useState(() => runStore.getState().assigns.run?.nowUs ?? 0);
   const form = formOf(params, factors, base, openedUs);
   const plan = planOf(form, factors, base);
   const [hasTried, setHasTried] = useState(false);
   const page = useRef<HTMLElement>(null);
   const isUnknown = factors.every(({ name }) => name !== form.vary);
-  const sweep = useStore(sweepStore, (state) => (state.sweep?.baseKey === baseKey ? state.sweep : null));
+  const sweep = useStore(sweepStore, ({ sweep }) =>
+    sweep && identity.matches(sweep.baseKey) ? sweep : null,
+  );
   const resultId = params["result"] === undefined ? undefined : String(params["result"]);
   const [started, runs] = [sweep?.plan, sweep?.runs];
   const answer = useMemo(
@@ -53,9 +56,10 @@ export function PageComponent({ assigns: { factors }, params, setParams }: PageP
   const start = (): void => {
     setHasTried(!plan.ok);
     change({});
-    if (plan.ok) void startSweep(plan.value, { baseKey, form, link: session.linkHash() }, resultId);
+    if (plan.ok)
+      void startSweep(plan.value, { baseKey: identity.key, form, link: session.linkHash() }, resultId);
   };
-  useSavedSweep(baseKey, params["vary"] === undefined ? undefined : form, change);
+  useSavedSweep(identity, params["vary"] === undefined ? undefined : form, change);
   useEffect(() => (params["starts"] === true ? start() : undefined));
   useEffect(() => dismissWayBack(BACK_LABEL), []);
   useLinkRefusal(factors.length > 0 && isUnknown && form.vary);
@@ -100,7 +104,7 @@ export function PageComponent({ assigns: { factors }, params, setParams }: PageP
  * in the address, it shows the newest, with its form.
  */
 function useSavedSweep(
-  baseKey: string,
+  { key: baseKey, matches }: RunIdentity,
   form: SweepForm | undefined,
   setForm: (form: SweepForm) => void,
 ): void {
@@ -108,12 +112,14 @@ function useSavedSweep(
   useSavedResult("sweep", baseKey, {
     isWanted() {
       const { sweep } = sweepStore.getState();
-      return sweep?.baseKey !== baseKey && sweep?.status !== "running";
+      return sweep === null || (!matches(sweep.baseKey) && sweep.status !== "running");
     },
-    pick: (items) =>
-      form === undefined
+    pick(all) {
+      const items = all.filter(({ data }) => matches((data as StartedSweep).baseKey));
+      return form === undefined
         ? items[0]
-        : (items.find(hasForm) ?? items.find(({ key }) => key === recall("sweep"))),
+        : (items.find(hasForm) ?? items.find(({ key }) => key === recall("sweep")));
+    },
     show(item) {
       const shown = showSavedSweep(item);
       if (form === undefined) setForm(shown.form);

@@ -75,12 +75,12 @@ export function stopSweep(): void {
 }
 
 function update(sweep: StartedSweep): void {
-  const { status, plan, runs, baseKey } = sweep;
+  const { status, plan, runs } = sweep;
   const { scenario, parameters, untilUs } = plan.sweep;
   if (status !== "running" && runs.length > 0) {
     const title = `${scenario}: ${plan.varied.map(({ factor }) => labelVariable(factor)).join(", ")}`;
     const detail = `${pluralize(runs.length, "run")} of ${writeSeconds(untilUs)} s${status === "stopped" ? ", stopped" : ""}`;
-    saveMeasurement({ kind: "sweep", subject: baseKey, title, detail, parameters, data: sweep });
+    saveMeasurement({ kind: "sweep", title, detail, parameters, data: sweep });
   }
   sweepStore.setState({ sweep });
 }
