@@ -224,8 +224,8 @@ function curvesOf(run: Run): RunCurves {
   };
 }
 
-/** A band's values and its baselines fit. The variant that was asked for longest ago is dropped. */
-const OPEN_MAX = 32;
+/** A band's values, each shortened and not, and its baselines fit. The variant that was asked for longest ago is dropped. */
+const OPEN_MAX = 56;
 
 /** The worker side of variants that the page follows. It keeps their worlds open, so that a run that grows is not computed again. */
 class VariantHost {

@@ -88,6 +88,12 @@ export function planFixedRun(
   return { id, variations: [...omitInterventions(question), ...own] };
 }
 
+/** A quick run that is not shortened. It has nearly the losses of the exact run, at about half the cost. */
+export function planUnshortenedRun(question: BandQuestion, factor: Factor, value: ParameterValue): BandRun {
+  const { id, variations } = planFixedRun(question, factor, value, true);
+  return { id: `unshortened ${id}`, variations: variations.filter(({ kind }) => kind !== "shortened") };
+}
+
 /** The initial value, and those that have a record of either kind, in the order of the variable's axis. */
 export function listRecordedValues(
   { name, current, choices }: Factor,

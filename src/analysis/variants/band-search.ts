@@ -1,6 +1,7 @@
 /**
  * Chooses the fixed values to run: a coarse grid (the powers of two, for a small whole number), then by bisection the neighbours
- * of the best value, and only after that value's exact run the edges of the band in each period.
+ * of the best value, and only after that value's exact run the edges of the band in each period. Last, a value
+ * is run without shortening where the traffic is close to its capacity.
  */
 
 import { ln, sumBy } from "#beam/numeric/index.ts";
@@ -16,16 +17,22 @@ import {
   listRecordedValues,
   nameFixedRun,
   planFixedRun,
+  planUnshortenedRun,
 } from "./band-runs.ts";
 import { isClearlyMore } from "./chance.ts";
 import { breaksConstraint, listPeriods, meetsObjectives, sliceJudgedSeconds } from "./periods.ts";
 import type { VariantSecond } from "./recorder.ts";
 
-export interface TestedValue {
+interface TestedValue {
   readonly value: ParameterValue;
   readonly seconds: readonly VariantSecond[];
   /** False if some come from a quick run. */
   readonly isExact: boolean;
+}
+
+export interface PaintedValue extends TestedValue {
+  /** The run that has to go on, because a shortened run cannot tell whether a backlog grows. */
+  readonly decidingRun?: BandRun;
 }
 
 interface RankedValue extends Omit<TestedValue, "seconds"> {
@@ -74,7 +81,7 @@ function canTrainLittle(question: BandQuestion, factor: Factor, records: BandRec
 }
 
 /** Each value with its exact record, which the quick one continues while the exact run is on its way. */
-export function listTestedValues(question: BandQuestion, records: BandRecords): readonly TestedValue[] {
+function listTestedValues(question: BandQuestion, records: BandRecords): readonly TestedValue[] {
   const factor = findFactorOf(question);
   if (factor === undefined) return [];
   const takesQuick = canTrainLittle(question, factor, records);
@@ -84,6 +91,31 @@ export function listTestedValues(question: BandQuestion, records: BandRecords): 
     const isExact = problem !== undefined || exact.length >= Math.min(quick.length, question.untilS);
     const seconds = isExact ? exact : [...exact, ...quick.slice(exact.length)];
     return seconds.length === 0 ? [] : { value, seconds, isExact };
+  });
+}
+
+/** The tested values with the seconds of their unshortened runs. The ranking does without those, so that the best value stays. */
+export function listPaintedValues(question: BandQuestion, records: BandRecords): readonly PaintedValue[] {
+  const { subject, run, untilS } = question;
+  const factor = findFactorOf(question);
+  if (factor === undefined) return [];
+  const periods = listPeriods(subject, run, untilS);
+  return listTestedValues(question, records).map((tested) => {
+    if (tested.isExact) return tested;
+    const unshortened = planUnshortenedRun(question, factor, tested.value);
+    const { seconds: whole = [], problem } = records[unshortened.id] ?? {};
+    const [exact = [], quick = []] = [false, true].map(
+      (isQuick) => records[nameFixedRun(factor, tested.value, isQuick)]?.seconds,
+    );
+    const seconds = tested.seconds.map((second, at) => exact[at] ?? whole[at] ?? second);
+    // After its first skip, a shortened run has other random arrivals than the run itself.
+    const skipS = quick.findIndex(({ isExtrapolated }) => isExtrapolated);
+    const trueS = skipS < 0 || problem !== undefined ? Infinity : Math.max(skipS, exact.length, whole.length);
+    const isDoubtful = periods
+      .filter(({ toS }) => toS > trueS)
+      .flatMap((period) => sliceJudgedSeconds(tested.seconds, period))
+      .some(({ isNearCapacity }) => isNearCapacity);
+    return { ...tested, seconds, ...(isDoubtful && { decidingRun: unshortened }) };
   });
 }
 
@@ -142,10 +174,12 @@ export function planBand(question: BandQuestion, records: BandRecords): BandPlan
       takesQuick && !leading.includes(value) && isPending(exactly(value)),
     );
   const isDone = (values: readonly ParameterValue[]): boolean => !values.map(runOf).some(isPending);
-  const tested = listTestedValues(question, records).filter(({ seconds }) => seconds.length >= untilS);
+  const hasArrived = ({ seconds }: TestedValue): boolean => seconds.length >= untilS;
+  const tested = listTestedValues(question, records).filter(hasArrived);
+  const painted = seeksOnlyBest ? [] : listPaintedValues(question, records).filter(hasArrived);
   const refine = (values: readonly ParameterValue[], seeksEdges: boolean): readonly ParameterValue[] => {
     if (!isDone(values) || values.length >= VALUES_MAX) return values;
-    const searched = tested.filter(({ value }) => values.includes(value));
+    const searched = (seeksEdges ? painted : tested).filter(({ value }) => values.includes(value));
     const added = bisect(question, factor, searched, seeksEdges).filter((value) => !values.includes(value));
     return added.length === 0 ? values : refine([...values, ...added].slice(0, VALUES_MAX), seeksEdges);
   };
@@ -161,6 +195,7 @@ export function planBand(question: BandQuestion, records: BandRecords): BandPlan
   const best = finalist?.isExact ? finalist : undefined;
   // A value at an edge of the band can turn out better still. The best one stays until that value's exact run has ended.
   const better = ranked.filter((one) => best && isClearlyBetter(one, best)).slice(0, 1);
+  const runExactly = [...leading, finalist?.value, better[0]?.value];
   return toPlan(
     [
       ...leading.map(exactly),
@@ -169,6 +204,7 @@ export function planBand(question: BandQuestion, records: BandRecords): BandPlan
       ...baselines,
       ...better.map(({ value }) => exactly(value)),
       ...forBand.map(runOf),
+      ...painted.flatMap(({ value, decidingRun }) => (!runExactly.includes(value) && decidingRun) || []),
     ],
     best?.value ?? null,
   );

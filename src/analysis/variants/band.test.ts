@@ -109,6 +109,39 @@ test("a tie that only the quick run promises does not end the search", () => {
   expect(search((size) => (size === 8 ? 40 : quick(size)), quick).named).toEqual([16]);
 });
 
+const NEAR = { isNearCapacity: true };
+const shortened = (lost: number, more = {}) => ({
+  seconds: steadily(lost).seconds.map((second, at) => ({ ...second, ...more, isExtrapolated: at > 1 })),
+});
+
+test.each([
+  [0, 9],
+  [9, 0],
+])("close to its capacity, a shortened run that loses %i is run again without shortening", (quick, lost) => {
+  const records = {
+    untuned: steadily(0),
+    "quick size=2": shortened(quick, NEAR),
+    "quick size=3": shortened(20),
+  };
+  expect(pendingIn(records)).toEqual(["unshortened quick size=2"]);
+  expect(planBand({ ...question, seeksOnlyBest: true }, records).pending).toEqual([]);
+  expect(readBand(question, records)).toMatchObject({ best: { value: 1 }, isComplete: false });
+  expect(readBand(question, { ...records, "unshortened quick size=2": steadily(lost) })).toMatchObject({
+    rows: [{ works: [true] }, { works: [lost < 5] }, { works: [false] }],
+    isComplete: true,
+  });
+});
+
+test("a run without shortening ends with its last doubtful period", () => {
+  const seconds = [...shortened(4, NEAR).seconds, ...shortened(50).seconds];
+  const untuned = losing(0, 0, 0, 0, 0, 0, 0, 0);
+  const records = { untuned, "quick size=2": { seconds }, "size=3": untuned };
+  const later = { ...question, run: runWith(4.5), untilS: 8 };
+  const countPending = (whole) =>
+    planBand(later, { ...records, "unshortened quick size=2": whole }).pending.length;
+  expect([losing(4, 4, 4), steadily(4)].map(countPending)).toEqual([1, 0]);
+});
+
 test("a value whose exact run has failed is not the best, whatever its quick twin lost", () => {
   const quick = { "quick size=2": steadily(2), "quick size=3": steadily(9) };
   const records = { ...quick, untuned: steadily(50), "size=2": { ...losing(2), problem: "it threw" } };

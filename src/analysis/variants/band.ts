@@ -4,6 +4,7 @@
  *
  * Invariants
  * - Every total is that of an exact repeat of the run. Quick repeats, which are partly extrapolated, only paint the band and guide the search.
+ * - In a complete band, no verdict on a value close to its capacity is extrapolated.
  * - Nothing is interpolated: a value or a period that no variant has covered has no verdict.
  */
 
@@ -18,7 +19,7 @@ import {
   listBaselines,
   nameFixedRun,
 } from "./band-runs.ts";
-import { listTestedValues, planBand } from "./band-search.ts";
+import { listPaintedValues, planBand } from "./band-search.ts";
 import type { BandSubject } from "./band-subject.ts";
 import {
   breaksConstraint,
@@ -81,7 +82,7 @@ export interface Band {
 export function readBand(question: BandQuestion, records: BandRecords): Band {
   const { subject, untilS, chosen, behind } = question;
   const factor = findFactorOf(question);
-  const tested = listTestedValues(question, records);
+  const tested = listPaintedValues(question, records);
   const paintedS = Math.min(untilS, behind?.settledS ?? untilS);
   const lengths = tested.map(({ seconds }) => seconds.length).filter((length) => length >= paintedS);
   const periods = listPeriods(subject, question.run, lengths.length === 0 ? paintedS : Math.min(...lengths));

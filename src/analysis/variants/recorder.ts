@@ -32,6 +32,8 @@ export interface VariantSecond extends LossSecond {
   readonly breached: readonly number[];
   /** It was not simulated, and repeats an earlier second. */
   readonly isExtrapolated?: true;
+  /** In a shortened run: the traffic is so close to the capacity that this second says little about the next ones. */
+  readonly isNearCapacity?: true;
   /** Present on request, in a run with clients. */
   readonly details?: { readonly traffic: TrafficSecond; readonly goals: readonly GoalLevel[] };
 }
@@ -141,6 +143,7 @@ export class VariantRecorder implements VariantRecord {
       outcomes: listServiceObjectives(nodes).map(({ id }) => [since(id, "good"), since(id, "bad")]),
       levels: goals.map(({ level }) => level && Number(level.toPrecision(LEVEL_DIGITS))),
       breached: goals.flatMap(({ breaches }, at) => (breaches.at(-1)?.toUs === null ? at : [])),
+      ...(this.#shortening?.isNearCapacity(telemetry) && { isNearCapacity: true }),
       ...(traffic && { details: { traffic, goals: readGoalsUntil(nodes, world.nowUs) } }),
     };
   }

@@ -9,8 +9,11 @@ import { ALL_ACTIONS } from "#catalog/actions.ts";
 import { LANDING_PRESET } from "#scenarios/platform/index.ts";
 import { resourcesFor, scenarioNamed } from "#testing/testkit/sim/open-run.ts";
 import { loadSimd } from "#worker/load-simd.ts";
+import { readBand } from "./band.ts";
 import { planFixedRun } from "./band-runs.ts";
+import { listPaintedValues } from "./band-search.ts";
 import { readBandSubject } from "./band-subject.ts";
+import { recordBandRun } from "./compute-band.ts";
 import { openVariant } from "./open-variant.ts";
 import { listPeriods, meetsObjectives, sliceJudgedSeconds } from "./periods.ts";
 import { VariantRecorder } from "./recorder.ts";
@@ -50,7 +53,6 @@ test.each([
   "during and after %s, a shortened run has the verdicts of a whole one",
   { timeout: 600_000 },
   (_title, fault) => {
-    // Neither size is within a few percent of its capacity, where a shortened run can miss a slowly growing backlog.
     const verdicts = [4, 12].flatMap((size) => {
       const { record, judge } = open(
         `at 2.4 s: generate 590 inference requests per second\nat 9.3 s: ${fault}`,
@@ -62,6 +64,37 @@ test.each([
       return judge(whole);
     });
     expect(new Set(verdicts)).toEqual(new Set([true, false]));
+  },
+);
+
+test.each([
+  ["a backlog that grows by chance", 4, "at 2.4 s: generate 660 inference requests per second", 8],
+  ["a backlog that goes by chance", 6, "at 7.6 s: generate 850 inference requests per second", 9101],
+  ["a change of the traffic pattern", 21, "", 9102],
+])(
+  "with %s, the band has the verdicts of the exact run",
+  { timeout: 600_000 },
+  (_title, size, plan, seed) => {
+    const scenario = scenarioNamed("platform", LANDING_PRESET);
+    const source = { scenario, resources: resourcesFor(scenario) };
+    const subject = readBandSubject(source, LANDING_PRESET).value;
+    const run = {
+      scenario: scenario.id,
+      seed,
+      parameters: LANDING_PRESET,
+      inputs: scriptOf(plan, ALL_ACTIONS.specs),
+    };
+    const [factor] = subject.factors;
+    const question = { subject, run, variable: factor.name, chosen: null, untilS: plan === "" ? 15 : 25 };
+    const record = (one) => ({ [one.id]: recordBandRun(source, question, one) });
+    const [quick, exact] = [true, false].map((isQuick) =>
+      record(planFixedRun(question, factor, size, isQuick)),
+    );
+    const [{ decidingRun }] = listPaintedValues(question, quick);
+    const painted = { ...quick, ...(decidingRun && record(decidingRun)) };
+    // In the first period the cluster starts, and with less training it answers its first request sooner.
+    const judge = (records) => readBand(question, records).rows[0].works.slice(1);
+    expect(judge(painted)).toEqual(judge(exact));
   },
 );
 

@@ -13,6 +13,8 @@ import type { LossSecond } from "../cluster/losses.ts";
 const SIMULATED_MIN_S = 4;
 /** The losses have settled when those of two seconds differ by no more than one of these shares of their mean. */
 const SETTLED = { ofLost: 0.25, ofSent: 0.01 } as const;
+/** Where the capacity is this close to the traffic, in standard deviations of a second's arrivals, a backlog comes and goes by chance. */
+const NEAR_CAPACITY = { below: 1, above: 2 } as const;
 
 /** Undefined unless the built-in service runs alone. A user's code or another feature may change the conditions at any time. */
 export function startShortening(world: World): Shortening | undefined {
@@ -50,12 +52,23 @@ export class Shortening {
     const followPattern = rate === undefined ? undefined : setLoad?.(rate);
     if (followPattern && this.#followsPattern && readLoad?.(this.#world.nodes)?.perSecond !== rate)
       this.#schedule(followPattern, atS, 0);
+    // A world that has skipped nothing changes its traffic by itself.
+    if (this.#followsPattern && atS > 0 && rate !== patternRate?.(startUs - SECOND_US))
+      this.#simulatesUntilS = Math.max(this.#simulatesUntilS, atS + SIMULATED_MIN_S);
     for (const { atUs, action } of this.inputs.filter((one) => Math.floor(one.atUs / SECOND_US) === atS)) {
       const isRestoring = action.kind === restorePattern?.kind;
       if (isRestoring || action.kind === followPattern?.kind) this.#followsPattern = isRestoring;
       this.#schedule((isRestoring && followPattern) || action, atS, atUs - startUs);
     }
     return atS < this.#simulatesUntilS || !hasSettled(seconds);
+  }
+
+  /** `telemetry` is the scenario's sample of this moment. */
+  isNearCapacity(telemetry: unknown): boolean {
+    const { capacity, sent } = this.#clients.secondIn(telemetry);
+    const rate = this.#clients.readLoad?.(this.#world.nodes)?.perSecond ?? sent;
+    const headroom = ((capacity ?? Infinity) - rate) / Math.sqrt(rate);
+    return headroom > -NEAR_CAPACITY.below && headroom < NEAR_CAPACITY.above;
   }
 
   #schedule(action: Action, atS: number, offsetUs: number): void {
