@@ -223,9 +223,9 @@ export class Recorder {
     return this.cache.add(branch, this.mark());
   }
 
-  /** A checkpoint of the present moment, to be kept elsewhere. */
-  mark(): Checkpoint {
-    this.#trimmer?.trimTails();
+  /** A checkpoint of the present moment, to be kept elsewhere. With `traceLengths`, so many records of each node are trimmed. */
+  mark(traceLengths?: readonly number[]): Checkpoint {
+    this.#trimmer?.trimTails(traceLengths);
     return markPlace(this.#run, this.work());
   }
 

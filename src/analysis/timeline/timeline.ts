@@ -18,6 +18,7 @@ import { findPressStart } from "#beam/world/press.ts";
 import { actionText } from "../narration/action-descriptions.ts";
 import type { Run } from "../run/run.ts";
 import { aimedAtLiving } from "../run/successor.ts";
+import { listShownLengths } from "../run/trace-tails.ts";
 import { type Branch, commonSeqs, type Frontier, frontierOf, makeBranch } from "./branch.ts";
 import {
   type Checkpoint,
@@ -110,18 +111,16 @@ export class Timeline {
   }
 
   /**
-   * A paused run's checkpoint has the whole trace and all flights, which its pages show. They triple the cost, so that of a
-   * playing run has only the newest, like any other checkpoint.
+   * The checkpoint has all flights, and the trace records that the Events page shows. A paused run's has the whole trace,
+   * which costs several times as much.
    */
   saveFrontier(isPaused: boolean): SavedFrontier {
-    const { nodes, flights } = this.run.world;
+    const { world } = this.run;
     const { density, marks } = this.#branch;
-    const { capture, ...place } = this.#recorder.mark();
-    const history = isPaused && {
-      traces: nodes.map(({ trace }) => trace.tail(Number.POSITIVE_INFINITY)),
-      flights: flights.capture(0),
-    };
-    const checkpoint = { ...place, capture: { ...capture, ...history } };
+    const lengths = isPaused ? undefined : listShownLengths(world);
+    const { capture, ...place } = this.#recorder.mark(lengths);
+    const traces = world.nodes.map(({ trace, index }) => trace.tail(lengths?.[index] ?? Infinity));
+    const checkpoint = { ...place, capture: { ...capture, traces, flights: world.flights.capture(0) } };
     return { checkpoint, binUs: density.binUs, counts: density.counts.slice(), marks };
   }
 

@@ -28,18 +28,16 @@ export class TraceTrimmer {
 
   /** Trims the records that were added since the last call of this method or of `resume`. */
   trim(): void {
-    this.#trimNewest(Number.POSITIVE_INFINITY);
+    this.trimTails(this.#world.nodes.map(() => Number.POSITIVE_INFINITY));
     this.resume();
   }
 
-  /** Trims only what a capture brings along. While the run goes on, the other records are soon overwritten. */
-  trimTails(): void {
-    this.#trimNewest(tailLengthOf(this.#world));
-  }
-
-  #trimNewest(count: number): void {
-    for (const { trace, index } of this.#world.nodes)
+  /** Trims so many records of each node, by default those of a capture. While the run goes on, the others are soon overwritten. */
+  trimTails(lengths?: readonly number[]): void {
+    for (const { trace, index } of this.#world.nodes) {
+      const count = lengths?.[index] ?? tailLengthOf(this.#world);
       trace.mapPayloads(Math.max(this.#seqs[index] ?? 0, trace.seq - count), (one) => this.#trimmed(one));
+    }
     this.#world.flights.mapSignals(this.#flightId, (signal) => {
       const body = this.#trimmed(signal.body);
       return body === signal.body ? signal : { ...signal, body };

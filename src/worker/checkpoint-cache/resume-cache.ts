@@ -24,7 +24,7 @@ import {
 /** The least work between two checkpoints. Less is replayed about as fast as a checkpoint is read. */
 const GAP_MIN_MS = { paused: 250, playing: 1_000 };
 /** While playing, the work between two checkpoints is at least so many times what one costs. */
-const COST_SHARE = 12;
+const COST_SHARE = 10;
 /** It is also at least this share of all work so far, so that a page that plays for days writes ever less. */
 const AGE_SHARE = 1 / 40;
 /** Longer than the gap between two steps of a held key. */

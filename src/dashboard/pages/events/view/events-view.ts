@@ -8,6 +8,7 @@
 
 import { KIND_NAMES } from "#analysis/narration/describe-record.ts";
 import { parseEventId } from "#analysis/narration/why.ts";
+import { RAW_TRACE_RECORDS_MAX } from "#analysis/run/trace-tails.ts";
 import { labelNode } from "#beam/base/index.ts";
 import { INPUT_NODE, type Node, type TraceRecord } from "#beam/kernel/index.ts";
 import type { EventRow, EventsAssigns } from "#worker/assigns/views.ts";
@@ -18,7 +19,6 @@ import { withSessionPids } from "#worker/views/session-pids.ts";
 import { toldRow } from "#worker/views/told-rows.ts";
 import { type WhyContext, whyOf } from "#worker/views/why-rows.ts";
 
-const WINDOW = 4_000;
 const LIMIT_MAX = 1_000;
 
 export function createEventsView(): LiveView<"events"> {
@@ -57,7 +57,7 @@ interface Log<Item> {
 
 function refill(nodes: readonly Node[], seen: number[], window: TraceRecord[]): TraceRecord[] {
   const fresh: TraceRecord[] = [];
-  const share = Math.ceil(WINDOW / nodes.length);
+  const share = Math.ceil(RAW_TRACE_RECORDS_MAX / nodes.length);
   for (const node of nodes) {
     const { trace } = node;
     const from = Math.max((seen[node.index] ?? 0) + 1, trace.oldest(), trace.seq - share + 1);
@@ -69,7 +69,7 @@ function refill(nodes: readonly Node[], seen: number[], window: TraceRecord[]): 
   }
   if (fresh.length === 0) return window;
   fresh.sort((a, b) => b.timeUs - a.timeUs || b.node - a.node || b.seq - a.seq);
-  return [...fresh, ...window].slice(0, WINDOW);
+  return [...fresh, ...window].slice(0, RAW_TRACE_RECORDS_MAX);
 }
 
 function listed<Item>(

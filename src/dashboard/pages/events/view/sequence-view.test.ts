@@ -1,10 +1,11 @@
 // The sequence diagram of Events, on a real run and on a small written history.
 import { describe, expect, test } from "vitest";
 import { eventIdText, parseEventId, whyChain } from "#analysis/narration/why.ts";
+import { readNewestEvents } from "#analysis/run/trace-tails.ts";
 import { Trace } from "#beam/kernel/index.ts";
 import { sequenceFixture } from "#testing/testkit/assigns/sequence.ts";
 import { openRun } from "#testing/testkit/sim/open-run.ts";
-import { createSequenceView, readNewestEvents } from "./sequence-view.ts";
+import { createSequenceView } from "./sequence-view.ts";
 
 const PAUSED = { playing: false, speed: 1, untilUs: null, seekPercent: null, eventsPerSecond: 0 };
 

@@ -7,6 +7,7 @@ import { formatSeconds } from "#analysis/figures/numbers.ts";
 import { describeRecord } from "#analysis/narration/describe-record.ts";
 import { eventIdText, parseEventId } from "#analysis/narration/why.ts";
 import type { Run } from "#analysis/run/run.ts";
+import { readNewestEvents, SEQUENCE_EVENTS_MAX } from "#analysis/run/trace-tails.ts";
 import { labelNode, SECOND_US } from "#beam/base/index.ts";
 import { EVENT_KIND, type EventKind, INPUT_NODE, type Node, type TraceRecord } from "#beam/kernel/index.ts";
 import { valueText } from "#beam/world/messages.ts";
@@ -16,7 +17,6 @@ import { findBySerial } from "#worker/views/find-by-serial.ts";
 import { namesOf } from "#worker/views/names.ts";
 import { factsOf } from "#worker/views/process-facts.ts";
 
-const EVENTS_MAX = 10_000;
 const PAGE_ROWS = 100;
 const TEXT_LENGTH_MAX = 72;
 const [ROOM_USUAL, PROCESSES_MIN, PROCESSES_MAX] = [10, 4, 24];
@@ -47,7 +47,7 @@ function readSequence(run: Run, params: ViewParams): SequenceAssigns {
     (params["mode"] ?? (nodes.length > 1 ? "nodes" : "processes")) === "nodes" ? "nodes" : "processes";
   const room = Math.floor(numberParam(params, "room", ROOM_USUAL)) - nodes.length;
   const processes = mode === "nodes" ? 0 : Math.min(PROCESSES_MAX, Math.max(PROCESSES_MIN, room));
-  const events = readNewestEvents(nodes, EVENTS_MAX);
+  const events = readNewestEvents(nodes, SEQUENCE_EVENTS_MAX);
   const history = readHistory(
     run,
     events,
@@ -181,24 +181,7 @@ function describeSelected(
   };
 }
 
-// The newest events of all nodes in an order that extends happened-before, and the lifelines that they are drawn on.
-
-/**
- * Oldest first: by time, then node, then number. The list begins where the first trace runs out, because two events
- * would look concurrent if one between them were missing.
- */
-export function readNewestEvents(nodes: readonly Node[], countMax: number): readonly TraceRecord[] {
-  const heads = nodes.map(({ trace }) => trace.read(trace.seq));
-  const found: TraceRecord[] = [];
-  while (found.length < countMax) {
-    const newest = heads.reduce((a, b) => (b && b.timeUs >= (a?.timeUs ?? 0) ? b : a), undefined);
-    if (newest === undefined) break;
-    found.push(newest);
-    heads[newest.node] = nodes[newest.node]?.trace.read(newest.seq - 1);
-    if (heads[newest.node] === undefined && newest.seq > 1) break;
-  }
-  return found.reverse();
-}
+// The lifelines that the events are drawn on.
 
 interface Lifelines {
   readonly participants: readonly Participant[];
