@@ -5,6 +5,7 @@ import { findResponse } from "#analysis/incident/incident.ts";
 import { readIncident } from "#analysis/incident/read-incident.ts";
 import { Run } from "#analysis/run/run.ts";
 import { readInPlay } from "#analysis/trials/in-play.ts";
+import { scriptOf } from "#beam/world/fault-script.ts";
 import { DEFAULT_SCENARIO } from "#catalog/provided.ts";
 import { readProposals, readTeam } from "#mabeam/platform/index.ts";
 import { optionsFor } from "#testing/testkit/sim/open-run.ts";
@@ -24,4 +25,16 @@ test("after a drift the picture shows the change on probation, and not another p
   expect(readTeam(run.world.nodes).proposals.at(-1).state).toBe("rejected");
   expect(shown.length).toBeGreaterThan(0);
   expect(shown.filter(([told, drawn]) => told !== drawn)).toEqual([]);
+});
+
+test("the picture shows the change on probation, not the proposal that it has overtaken", () => {
+  const options = optionsFor("platform", 1, { nodes: 3, agentsPerNode: 1, trialEveryTasks: 0 });
+  // The lines are the scenario's own, because the picture would follow a user's.
+  const plan = "at 2 s: propose momentum = 0.8\nat 2.2 s: force learning_rate = 0.02";
+  const scenario = { ...options.scenario, script: scriptOf(plan, options.scenario.actions) };
+  const run = new Run({ ...options, scenario, checks: false });
+  run.advance(2_500_000, Number.POSITIVE_INFINITY);
+  const [overtaken, forced] = readTeam(run.world.nodes).proposals;
+  expect([overtaken.state, forced.state]).toEqual(["stale", "active"]);
+  expect(readInPlay(run)).toMatchObject({ variable: "learning_rate", proposal: { id: forced.id } });
 });
