@@ -31,7 +31,9 @@ export interface Activation {
 }
 
 /** `origin` is present if a console's process has asked for it. */
-export type Write = DomainEvent<"config.updated"> & { readonly origin: ConsoleOrigin | undefined };
+export type Write = DomainEvent<"config.updated" | "config.reset"> & {
+  readonly origin: ConsoleOrigin | undefined;
+};
 
 export interface ScoreboardCapture {
   readonly accuracy: ReadonlyMap<string, number>;
@@ -40,7 +42,7 @@ export interface ScoreboardCapture {
   readonly writes: readonly Write[];
 }
 
-/** Limit for each of proposals, activations and writes. It exceeds what the replicated state keeps, so all shown have times. */
+/** Limit for each of proposals, activations and the writes of one setting. It exceeds what the replicated state keeps, so all shown have times. */
 const KEPT_MAX = 256;
 
 export class Scoreboard {
@@ -82,9 +84,10 @@ export class Scoreboard {
       case "agent.evaluated":
         this.#accuracy = new Map(this.#accuracy).set(textOf(event, "agent"), numberOf(event, "accuracy"));
         return;
-      case "config.updated": {
+      case "config.updated":
+      case "config.reset": {
         const origin = consoleActor && findConsoleOrigin(consoleActor, event.atUs);
-        this.#writes = [...this.#writes.slice(1 - KEPT_MAX), { ...event, origin }];
+        this.#addWrite({ ...event, origin });
         return;
       }
       case "variables.proposal_opened":
@@ -112,6 +115,13 @@ export class Scoreboard {
         ];
       }
     }
+  }
+
+  /** Frequent writes of one setting must not evict the only write of another. */
+  #addWrite(write: Write): void {
+    const pathOf = (one: Write): unknown => one.name === "config.updated" && one.data.path;
+    const evicted = this.#writes.filter((one) => pathOf(one) === pathOf(write)).at(-KEPT_MAX);
+    this.#writes = [...this.#writes.filter((one) => one !== evicted), write];
   }
 
   #setProposal(id: string, times: ProposalTimes): void {

@@ -1,4 +1,9 @@
-/** Finds out whether somebody besides the tuner has set a live variable, so that a verdict gives the run to whoever did. */
+/**
+ * Finds out whether somebody besides the tuner has set a live variable, so that a verdict gives the run to whoever did.
+ *
+ * Invariant: a change is the tuner's only if its own records account for it: an agent's proposal, the undoing of one, or the
+ * controller's move. The tuner never writes a setting. Inputs only tell who made any other change.
+ */
 
 import { findConsoleOrigin, type Pid } from "#beam/kernel/index.ts";
 import { needsConsole, PROPOSER_LOG } from "#beam/world/console.ts";
@@ -30,7 +35,7 @@ interface LiveVariable {
 }
 
 /** A proposal is left out, because the input does not tell whether its value was ever in effect. */
-const DIRECT_KINDS: readonly Action["kind"][] = ["force", "rollback", "set_config", "freeze"];
+const DIRECT_KINDS: readonly Action["kind"][] = ["force", "rollback", "freeze"];
 
 /**
  * The newest change of a value, or else a freeze. It covers all live variables, because a run's losses are not counted by
@@ -38,11 +43,13 @@ const DIRECT_KINDS: readonly Action["kind"][] = ["force", "rollback", "set_confi
  */
 export function findIntervention(run: Run): Intervention | null {
   const variables = listLiveVariables(run);
-  const all = variables.flatMap((one) => [
-    ...listProposed(run, one),
-    ...listDirect(run, one),
-    ...listWritten(run, one),
-  ]);
+  const all = variables.flatMap((one) => {
+    const direct = listDirect(run, one);
+    const isOrdered = ({ kind, value, atUs }: Intervention): boolean =>
+      direct.some((order) => order.kind === kind && order.value === value && order.atUs <= atUs);
+    const recorded = [...listProposed(run, one), ...listRollbacks(run, one)];
+    return [...recorded.filter((change) => !isOrdered(change)), ...direct, ...listWritten(run, one)];
+  });
   const newestFirst = all.toSorted((a, b) => b.atUs - a.atUs);
   return newestFirst.find(({ kind }) => kind !== "freeze") ?? newestFirst[0] ?? null;
 }
@@ -53,19 +60,19 @@ export function findIntervention(run: Run): Intervention | null {
  */
 export function listInterveningEntries(run: Run): readonly InputRecord[] {
   if (!needsConsole(run.world.inputs)) return [];
-  const { writes, proposals } = run.scoreboard;
+  const { proposals } = run.scoreboard;
   const asked = [...proposals.values()].flatMap(({ opened }) =>
     field(opened, "proposer") === "person" ? opened : [],
   );
   const entries = listLiveVariables(run).flatMap((variable) => [
-    ...writes
-      .filter((write) => field(write, "path") === variable.setting)
-      .map((write) => findWriter(run, variable, write)),
+    ...listWrites(run, variable).map((write) => findWriter(run, write)),
     ...asked
       .filter((opened) => textOf(opened, "variable").split(", ").includes(variable.name))
       .map(({ atUs }) => findProposer(run, variable, atUs)),
   ]);
-  return [...new Set(entries.flatMap((entry) => entry?.record ?? []))];
+  return [
+    ...new Set(entries.flatMap((entry) => (entry?.record.action.kind === "console" ? entry.record : []))),
+  ];
 }
 
 /** The input of the entry that a console was evaluating. Without a node, any console counts. */
@@ -88,12 +95,20 @@ function isRequested({ notes }: Run, variable: LiveVariable, fromUs: number, toU
   );
 }
 
-/** A write may also come through a process of the application, and then belongs to an entry that waits for it. */
-function findWriter(run: Run, variable: LiveVariable, { origin, atUs }: Write): InputNote | undefined {
+/** The input behind a write, if one is known. A write through a process of the application belongs to an entry that waits for it. */
+function findWriter(run: Run, write: Write): InputNote | undefined {
+  const { origin, atUs } = write;
   const starter = origin && findEntry(run, origin);
   if (starter !== undefined) return starter;
-  const entry = findEntry(run, { atUs });
-  return entry && !isRequested(run, variable, entry.record.atUs, atUs) ? entry : undefined;
+  const running = findEntry(run, { atUs });
+  return run.notes.findLast(
+    (note) => note === running || (note.record.atUs <= atUs && asksFor(note.record.action, write)),
+  );
+}
+
+function asksFor(action: Action, write: Write): boolean {
+  if (write.name === "config.reset") return action.kind === "reset_config";
+  return action.kind === "set_config" && action.path === write.data.path && action.value === write.data.value;
 }
 
 /** The entry whose code last asked for a proposal before one was opened, unless a later input has asked too. */
@@ -110,19 +125,27 @@ function findProposer(run: Run, variable: LiveVariable, openedUs: number): Input
   return findEntry(run, findConsoleOrigin(newest.pid, newest.atUs));
 }
 
-/** The writes of the variable's setting that came from the console. */
+/** A reset writes every setting. */
+function listWrites({ scoreboard }: Run, { setting }: LiveVariable): readonly Write[] {
+  if (setting === undefined) return [];
+  return scoreboard.writes.filter((write) =>
+    write.name === "config.reset" ? write.data.changed > 0 : write.data.path === setting,
+  );
+}
+
 function listWritten(run: Run, variable: LiveVariable): readonly Intervention[] {
-  return run.scoreboard.writes.flatMap((write) => {
-    const entry = field(write, "path") === variable.setting && findWriter(run, variable, write);
-    if (!entry) return [];
-    return {
-      kind: "set_config",
-      atUs: write.atUs,
-      isScripted: isScripted(run.world, entry),
-      variable: variableWords(run.world.scenario, variable.name),
-      value: field(write, "value"),
-    };
-  });
+  return listWrites(run, variable).map((write) => ({
+    kind: write.name === "config.reset" ? "reset_config" : "set_config",
+    atUs: write.atUs,
+    by: nameAuthor(run, findWriter(run, write)),
+    variable: variableWords(run.world.scenario, variable.name),
+    value: write.name === "config.reset" ? undefined : write.data.value,
+  }));
+}
+
+function nameAuthor({ world }: Run, input: Pick<InputNote, "number"> | undefined): Intervention["by"] {
+  if (input === undefined) return "process";
+  return isScripted(world, input) ? "script" : "user";
 }
 
 function listLiveVariables({ world: { nodes, scenario } }: Run): readonly LiveVariable[] {
@@ -144,7 +167,7 @@ function listDirect(run: Run, variable: LiveVariable): readonly Intervention[] {
       return {
         kind: action.kind as Intervention["kind"],
         atUs,
-        isScripted: isScripted(run.world, input),
+        by: nameAuthor(run, input),
         variable: variableWords(run.world.scenario, name),
         value: "value" in action ? action.value : undefined,
       };
@@ -163,13 +186,30 @@ function listProposed(run: Run, { name }: LiveVariable): readonly Intervention[]
   );
   return [...accepted, ...tried].flatMap(({ proposal: id, value }) => {
     const proposal = id == null ? undefined : findProposal(team, id);
-    if (id == null || proposal?.proposer !== "person" || proposal.isForced) return [];
+    if (proposal === undefined || /^agent_\d+$/.test(proposal.proposer)) return [];
+    // The log records a write of the setting as such a proposal, and `listWritten` has the write itself.
+    if (proposal.session === "configure") return [];
+    const person = isYourProposal(run, proposal.id) ? "user" : "script";
     return {
-      kind: "propose",
-      atUs: run.scoreboard.proposals.get(id)?.opened?.atUs ?? 0,
-      isScripted: !isYourProposal(run, id),
+      kind: proposal.isForced ? "force" : "propose",
+      atUs: run.scoreboard.proposals.get(proposal.id)?.opened?.atUs ?? 0,
+      by: proposal.proposer === "person" ? person : "process",
       variable: variableWords(scenario, name),
       value,
     };
   });
+}
+
+/** The rollbacks that did not come from a probation or the tuner's guard. */
+function listRollbacks({ world, scoreboard }: Run, { name }: LiveVariable): readonly Intervention[] {
+  const history = variableOf(readTeam(world.nodes), name)?.history ?? [];
+  return history
+    .filter(({ rollback }) => rollback?.reason === "operator")
+    .map(({ version }) => ({
+      kind: "rollback",
+      atUs: scoreboard.activations.find((one) => one.variable === name && one.version === version)?.atUs ?? 0,
+      by: "process",
+      variable: variableWords(world.scenario, name),
+      value: undefined,
+    }));
 }

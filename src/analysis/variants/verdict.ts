@@ -67,15 +67,18 @@ export const TUNER_TITLES: Readonly<Record<Tuner, string>> = {
 
 /** A change of a live variable that did not come from the tuner. */
 export interface Intervention {
-  readonly kind: "force" | "propose" | "rollback" | "set_config" | "freeze";
+  readonly kind: "force" | "propose" | "rollback" | "set_config" | "reset_config" | "freeze";
   readonly atUs: number;
-  readonly isScripted: boolean;
+  /** `process` is code in the cluster, where no input is known to have caused the change. */
+  readonly by: "user" | "script" | "process";
   readonly variable: VariableWords;
   readonly value: unknown;
 }
 
+const AUTHORS = { user: "You", script: "The script", process: "A process" } as const;
+
 /** "You forced the batch size to 32." */
-function describeIntervention({ kind, isScripted, variable, value }: Intervention): string {
+function describeIntervention({ kind, by, variable, value }: Intervention): string {
   const subject =
     variable.title === undefined || variable.isLabel ? labelVariable(variable) : `the ${variable.title}`;
   const amount = [typeof value === "object" ? JSON.stringify(value) : value, variable.unit].join(" ").trim();
@@ -84,9 +87,10 @@ function describeIntervention({ kind, isScripted, variable, value }: Interventio
     propose: `proposed ${amount} for ${subject}`,
     rollback: `rolled ${subject} back`,
     set_config: `set ${subject} to ${amount}`,
+    reset_config: "reset the configuration",
     freeze: `froze ${subject}`,
   };
-  return `${isScripted ? "The script" : "You"} ${deeds[kind]}.`;
+  return `${AUTHORS[by]} ${deeds[kind]}.`;
 }
 
 export interface VerdictWords {

@@ -127,8 +127,15 @@ test.each([
     "You froze the batch size. This run lost 900 requests, against none without tuning.",
   ],
 ])("after a user's %s, the agents get neither credit nor blame", (kind, verdict, totals, text) => {
-  const intervention = { kind, variable: DATA.variable, value: 32, isScripted: false };
+  const intervention = { kind, variable: DATA.variable, value: 32, by: "user" };
   expect(tell(verdict, standingsOf(...totals), { ...DATA, intervention })).toBe(text);
+});
+
+test("a change that no input explains is told without naming the user", () => {
+  const intervention = { kind: "set_config", variable: DATA.variable, value: 32, by: "process" };
+  expect(tell("agents are ahead", standingsOf(9, 900, 50), { ...DATA, intervention })).toMatch(
+    /^A process set the batch size to 32\. This run /,
+  );
 });
 
 test("a variable that is still frozen is told with its value", () => {

@@ -74,7 +74,7 @@ test.each([
   const tuned = await openTuned([workFeature()], { faults: `at 2 s: ${action}`, parameters: { nodes: 3 } });
   tuned.at(9);
   const { intervention } = createTuningView().render(tuned.run, { playing: false }, {}).data;
-  expect(intervention).toEqual(expected && expect.objectContaining({ ...expected, isScripted: false }));
+  expect(intervention).toEqual(expected && expect.objectContaining({ ...expected, by: "user" }));
 });
 
 test.each([
@@ -100,7 +100,7 @@ test.each([
       { playing: false },
       {},
     ).data;
-    expect(intervention).toEqual(expected && expect.objectContaining({ ...expected, isScripted: false }));
+    expect(intervention).toEqual(expected && expect.objectContaining({ ...expected, by: "user" }));
     expect(interveningEntries.map(({ action }) => action.text)).toEqual(expected ? [text] : []);
   },
 );
