@@ -5,6 +5,8 @@
  * crash sooner, because the peer's host closes the connection. Only the receiver notices a cut of one direction, so that a
  * protocol can be shown on an asymmetric link, unless the scenario has `closesBothEnds`.
  *
+ * On a link that `retransmits`, a cut holds signals back. They arrive when it heals, or are lost with the connection.
+ *
  * Invariant: a node gets a peer's signals only while it is connected to that peer, and none that were sent before it lost an
  * earlier connection. Signals that are sent during a handshake arrive when it ends.
  */
@@ -16,7 +18,15 @@ import type { World } from "./world.ts";
 
 type Connected = Pick<
   World,
-  "nodes" | "network" | "controls" | "nowUs" | "outages" | "distribution" | "refresh" | "scenario"
+  | "nodes"
+  | "network"
+  | "controls"
+  | "nowUs"
+  | "outages"
+  | "distribution"
+  | "refresh"
+  | "scenario"
+  | "transport"
 >;
 
 /** The start or end of a node's downtime or of a link cut. */
@@ -54,14 +64,16 @@ function scheduleCrashNotice(world: Connected, a: number, peer: Node, inputSeq: 
   const atUs = nowUs + CRASH_NOTICE_US;
   dropSignals(world, link, peer.connected.has(a) ? (link.opensAtUs ?? atUs) : nowUs);
   setHandshake(world, a, peer.index, undefined);
-  network.link(peer.index, a).hasSenderCrashed = false;
+  const inbound = network.link(peer.index, a);
+  inbound.hasSenderCrashed = false;
+  if (inbound.model.retransmits) network.dropHeld(inbound);
   if (!peer.connected.has(a)) return;
   link.hasSenderCrashed = true;
   if (!peer.defects.has(CRASH_UNHEARD))
     world.controls.schedule(atUs, { kind: "disconnect", a, b: peer.index, inputSeq });
 }
 
-/** Loses what a clog holds, and what would arrive at `fromUs` or later. */
+/** Loses what the link holds, and what would arrive at `fromUs` or later. */
 function dropSignals(world: Connected, link: Link, fromUs: number): void {
   const receiver = world.nodes[link.to] as Node;
   world.network.dropHeld(link);
@@ -168,7 +180,10 @@ export function setCut(
   if (cut) {
     network.link(from, to).cutAtUs = nowUs;
     world.controls.schedule(nowUs + NET_TICK_US, { kind: "disconnect", a: from, b: to, inputSeq });
-  } else if (!network.isCut(a, b)) reconnect(world, a, b, inputSeq);
+    return;
+  }
+  if (!network.isCut(a, b)) reconnect(world, a, b, inputSeq);
+  world.transport.release(network.link(from, to));
 }
 
 /** Starts a handshake over a healed link, if one end at least has lost the connection. */

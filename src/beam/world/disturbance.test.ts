@@ -45,15 +45,18 @@ describe("a link", () => {
   it("cut one way carries what goes the other way", () => {
     const world = worldAt(2 * SECOND_US);
     const [a, b] = pairOf(world);
-    // The follower still receives from the leader, but its replies are lost.
+    // The follower still receives from the leader, but its replies wait.
     act(world, { kind: "cut_link", target: `n${b + 1}>n${a + 1}` });
     const back = world.network.link(b, a);
-    const arrivedBefore = back.sent - back.lost;
+    const sentBefore = back.sent;
     const there = counted(world, a, b, SECOND_US / 2);
     expect(there.sent).toBeGreaterThan(0);
     expect(there.lost).toBe(0);
-    expect(back.lost).toBeGreaterThan(0);
-    expect(back.sent - back.lost).toBe(arrivedBefore);
+    expect(back.held.length).toBeGreaterThan(0);
+    expect(back.held).toHaveLength(back.sent - sentBefore);
+    // They are lost when the connection times out.
+    world.runUntil(world.nowUs + SECOND_US, ALL);
+    expect(back.lost).toBe(back.sent - sentBefore);
   });
 
   it("that is disturbed doubles, loses in bursts and reorders; calmed, it does nothing of it", () => {
@@ -95,7 +98,7 @@ describe("a link", () => {
     const target = `n${a + 1}>n${b + 1}`;
     act(world, { kind: "clog_link", target });
     world.runUntil(world.nowUs + 300_000, ALL);
-    const held = world.network.link(a, b).clog?.held.length ?? 0;
+    const held = world.network.link(a, b).held.length;
     expect(held).toBeGreaterThan(0);
     expect(readTraffic(world).underWay).toBeGreaterThanOrEqual(held);
     const before = world.nodes[b]?.delivered ?? 0;

@@ -34,7 +34,7 @@ export interface Impairment {
 
 export type ImpairmentSnapshot = Omit<Impairment, "stream"> & { readonly words: Int32Array };
 
-/** A signal held in a clogged link, and its delay once the clog is cleared. */
+/** A signal held in a clogged or cut link, and its delay once the link is free again. */
 export interface Stuck {
   readonly delayUs: number;
   readonly isFree: boolean;
@@ -45,7 +45,6 @@ export interface Stuck {
 export interface Clog {
   /** The maximum number of held signals; further ones are lost. */
   readonly capacity: number;
-  readonly held: readonly Stuck[];
 }
 
 /** Sampled delays in addition to the link's latency. `copyUs` is -1 if there is no duplicate. */
@@ -116,27 +115,24 @@ function mixImpairment(lanes: Lanes, { quality, isBad, stream }: Impairment): vo
   for (const word of stream.state()) mix(lanes, word);
 }
 
-function mixClog(lanes: Lanes, { capacity, held }: Clog): void {
-  mixNumber(lanes, capacity);
-  for (const { delayUs, signal } of held) {
-    mixNumber(lanes, delayUs);
-    mixSignal(lanes, signal);
-  }
-}
-
 /** Mixes a link's impairment state and counters into the hash. A link that never had any adds nothing. */
 export function mixDisturbance(
   lanes: Lanes,
   link: {
     readonly impairment: Impairment | undefined;
     readonly clog: Clog | undefined;
+    readonly held: readonly Stuck[];
     readonly duplicated: number;
     readonly bytes: number;
   },
 ): void {
-  const { impairment, clog, duplicated, bytes } = link;
+  const { impairment, clog, held, duplicated, bytes } = link;
   if (bytes > 0) mixNumber(lanes, bytes);
   if (duplicated > 0) mixNumber(lanes, duplicated);
   if (impairment !== undefined) mixImpairment(lanes, impairment);
-  if (clog !== undefined) mixClog(lanes, clog);
+  if (clog !== undefined) mixNumber(lanes, clog.capacity);
+  for (const { delayUs, signal } of held) {
+    mixNumber(lanes, delayUs);
+    mixSignal(lanes, signal);
+  }
 }

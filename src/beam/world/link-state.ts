@@ -1,7 +1,7 @@
 /** How a link between two nodes behaves, and what an observer may read of it. */
 
 import type { Distribution } from "../numeric/index.ts";
-import type { Clog, Impairment } from "./link-impairment.ts";
+import type { Clog, Impairment, Stuck } from "./link-impairment.ts";
 
 export interface LinkModel {
   /** Delay in µs. */
@@ -10,6 +10,8 @@ export interface LinkModel {
   readonly minUs: number;
   /** Lost signals per million. */
   readonly lossPpm: number;
+  /** Whether a cut only delays signals until the connection times out, as with TCP. Absent: a cut drops them at once. */
+  readonly retransmits?: boolean;
   /** Absent: size costs no time, and bytes are not counted. */
   readonly bytesPerSecond?: number;
   /** Casts with this tag have priority: they travel on a channel of their own, and overtake all other signals. */
@@ -35,6 +37,7 @@ export interface LinkState {
   readonly busyUntilUs: number;
   readonly impairment: Impairment | undefined;
   readonly clog: Clog | undefined;
+  readonly held: readonly Stuck[];
 }
 
 const ALL_PPM = 1_000_000;
@@ -44,6 +47,11 @@ export function isDeadLink(link: LinkState | undefined): boolean {
   if (link === undefined) return false;
   const { cut, clog, model, impairment } = link;
   return cut || clog !== undefined || model.lossPpm === ALL_PPM || impairment?.quality.lossPpm === ALL_PPM;
+}
+
+/** Whether signals wait in the link instead of crossing it. */
+export function isHolding({ clog, cut, model }: LinkState): boolean {
+  return clog !== undefined || (cut && model.retransmits === true);
 }
 
 /** A link that has never carried a signal or been disturbed. */
@@ -59,5 +67,6 @@ export function unusedLink(model: LinkModel): LinkState {
     busyUntilUs: 0,
     impairment: undefined,
     clog: undefined,
+    held: [],
   };
 }

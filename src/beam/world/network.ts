@@ -51,8 +51,9 @@ export interface Link extends Throughput {
   duplicated: number;
   stream: Prng;
   impairment: Impairment | undefined;
-  /** What the link holds while it is clogged. */
   clog: Clog | undefined;
+  /** The signals that wait while the link `isHolding`. The array is shared with snapshots. */
+  held: readonly Stuck[];
 }
 
 /** Arrival time of a signal, or undefined when it is lost on the way. */
@@ -97,7 +98,7 @@ export class Network {
   }
 
   /** Samples the delay in µs of a signal being sent; undefined if it is lost. */
-  draw(link: Link, signal: RemoteSignal, nowUs: number): Passage {
+  draw(link: Link, signal: RemoteSignal, nowUs: number, isDropped = link.cut): Passage {
     link.sent++;
     this.copyUs = -1;
     this.isFree = false;
@@ -105,8 +106,8 @@ export class Network {
     const delayUs = Math.max(sampleDurationUs(latencyUs, link.stream), minUs);
     const isLost = link.stream.nextChance(lossPpm);
     const queuedUs =
-      bytesPerSecond === undefined || link.cut ? 0 : enqueue(link, bytesPerSecond, signal, nowUs);
-    if (!link.cut && !isLost && queuedUs !== undefined)
+      bytesPerSecond === undefined || isDropped ? 0 : enqueue(link, bytesPerSecond, signal, nowUs);
+    if (!isDropped && !isLost && queuedUs !== undefined)
       return this.weathered(link, delayUs + queuedUs, signal.kind);
     link.lost++;
     return undefined;
@@ -128,32 +129,20 @@ export class Network {
     return delayUs + drawn.extraUs;
   }
 
-  /** Holds a signal in a clogged link, or loses it if the clog is full. */
+  /** Holds a signal in the link, or loses it if a clog is full. */
   hold(link: Link, stuck: Stuck): void {
-    const { clog } = link;
-    assert(clog !== undefined, "only a clogged link holds signals");
-    if (clog.held.length >= clog.capacity) link.lost++;
-    else link.clog = { ...clog, held: [...clog.held, stuck] };
+    if (link.held.length >= (link.clog?.capacity ?? Infinity)) link.lost++;
+    else link.held = [...link.held, stuck];
   }
 
-  /** Loses the signals that a clogged link holds. */
+  /** Loses the signals that a link holds. */
   dropHeld(link: Link): void {
-    if (link.clog === undefined) return;
-    link.lost += link.clog.held.length;
-    link.clog = { ...link.clog, held: [] };
+    link.lost += link.held.length;
+    link.held = [];
   }
 
   clog(from: number, to: number, capacity: number): void {
-    const link = this.link(from, to);
-    link.clog = { capacity, held: link.clog?.held ?? [] };
-  }
-
-  /** Clears the clog and returns the signals that it held. */
-  unclog(from: number, to: number): readonly Stuck[] {
-    const link = this.rows[from]?.[to];
-    const held = link?.clog?.held ?? [];
-    if (link !== undefined) link.clog = undefined;
-    return held;
+    this.link(from, to).clog = { capacity };
   }
 
   /** Impairs a link, or removes its impairment if `quality` is undefined. */
@@ -185,9 +174,9 @@ export class Network {
     return link.lastPriorityArrivalUs;
   }
 
-  /** Signals held by clogged links. */
+  /** Signals held by clogged or cut links. */
   heldCount(): number {
-    return this.opened().reduce((count, { clog }) => count + (clog?.held.length ?? 0), 0);
+    return this.opened().reduce((count, { held }) => count + held.length, 0);
   }
 
   /** The number of duplicated signals on all links. */
@@ -295,6 +284,7 @@ export class Network {
       stream,
       impairment: undefined,
       clog: undefined,
+      held: [],
     });
   }
 

@@ -11,7 +11,7 @@ export interface Traffic {
   readonly delivered: number;
   /** Lost on a link, or because the receiver crashed while they were in flight. */
   readonly lost: number;
-  /** Travelling, or inside a clogged link. */
+  /** Travelling, or held in a clogged or cut link. */
   readonly underWay: number;
 }
 

@@ -7,6 +7,7 @@
 import type { RemoteSignal } from "../kernel/index.ts";
 import { isCarried } from "./connections.ts";
 import { hasPriority } from "./link-bandwidth.ts";
+import { isHolding } from "./link-state.ts";
 import type { Link, Passage } from "./network.ts";
 import { isPowerCommand, schedulePower } from "./power.ts";
 import type { World } from "./world.ts";
@@ -37,7 +38,7 @@ export class LinkTransport {
       return;
     }
     const link = network.link(from, to);
-    const delayUs = network.draw(link, signal, nowUs);
+    const delayUs = network.draw(link, signal, nowUs, this.isDropped(link));
     if (delayUs === undefined || this.isRefused(link)) {
       if (delayUs !== undefined) link.lost += network.copyUs < 0 ? 1 : 2;
       this.show(link, undefined, signal);
@@ -52,12 +53,26 @@ export class LinkTransport {
 
   /** Clears the clog on a link and sends the signals that it held. */
   unclog(from: number, to: number): void {
-    const { network } = this.world;
-    const link = network.link(from, to);
-    for (const { delayUs, isFree, signal } of network.unclog(from, to)) {
+    const link = this.world.network.link(from, to);
+    link.clog = undefined;
+    this.release(link);
+  }
+
+  /** Sends the signals that a link holds, unless a clog or a cut still stops them. */
+  release(link: Link): void {
+    if (isHolding(link)) return;
+    const { held } = link;
+    link.held = [];
+    for (const { delayUs, isFree, signal } of held) {
       if (this.isRefused(link)) link.lost++;
       else this.forward(link, delayUs, isFree, signal);
     }
+  }
+
+  /** Whether the link drops what is sent now. One that retransmits keeps signals only for a connection to a running node. */
+  private isDropped(link: Link): boolean {
+    if (!link.model.retransmits) return link.cut;
+    return isHolding(link) && !(this.world.nodes[link.to]?.up && isCarried(this.world, link));
   }
 
   /** Whether the receiver runs, but has no connection for what is sent now. `forward` counts the losses at a node that is down. */
@@ -66,7 +81,7 @@ export class LinkTransport {
   }
 
   private put(link: Link, delayUs: number, isFree: boolean, signal: RemoteSignal): Passage {
-    if (link.clog === undefined) return this.forward(link, delayUs, isFree, signal);
+    if (!isHolding(link)) return this.forward(link, delayUs, isFree, signal);
     this.world.network.hold(link, { delayUs, isFree, signal });
     return undefined;
   }

@@ -279,11 +279,6 @@ export class World {
     this.flights.clear();
   }
 
-  /** Releases the signals that a clogged link holds. */
-  unclog(from: number, to: number): void {
-    this.transport.unclog(from, to);
-  }
-
   private measure(): void {
     tryReading(this, () => {
       this.measured = this.scenario.measure?.(this);

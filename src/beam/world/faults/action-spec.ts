@@ -24,7 +24,7 @@ export type Affected = Pick<
   | "syncUs"
   | "outages"
   | "distribution"
-  | "unclog"
+  | "transport"
 >;
 
 /** `custom` is for the actions of a user's code, which the page learns from the worker. */

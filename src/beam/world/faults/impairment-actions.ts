@@ -173,7 +173,7 @@ export const IMPAIRMENT_ACTIONS: readonly ActionSpec[] = [
     what: "Delivers the buffered messages in order.",
     phrases: [{ words: "unclog {target}" }],
     apply(world, { target }) {
-      for (const [from, to] of waysOf(world, target)) world.unclog(from, to);
+      for (const [from, to] of waysOf(world, target)) world.transport.unclog(from, to);
     },
   }),
   defineAction({

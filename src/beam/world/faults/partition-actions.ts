@@ -40,7 +40,7 @@ export const PARTITION_ACTIONS: readonly ActionSpec[] = [
     kind: "cut_link",
     role: "fault",
     title: "Cut a link",
-    what: "Drops all messages, in one or both directions. After a second of silence both nodes disconnect.",
+    what: "Drops all messages, in one or both directions. After a second of silence both nodes disconnect. On the platform and in an Elixir cluster, a shorter cut only delays the messages.",
     fault: ({ target }, world) => ({
       ...declareCut(world, () => waysOf(world, target)),
       mark: "cut",
@@ -189,7 +189,7 @@ export const PARTITION_ACTIONS: readonly ActionSpec[] = [
     apply(world, _, inputSeq) {
       for (const way of everyWay(world)) {
         setCut(world, way, false, inputSeq);
-        world.unclog(way[0], way[1]);
+        world.transport.unclog(way[0], way[1]);
       }
     },
     narration: { en: (_, who) => `${who} healed every link` },

@@ -134,12 +134,12 @@ function idOf({ from, stamp, to, sentUs }: Envelope): string {
   return `${from}/${stamp?.join(".") ?? sentUs}/${to}`;
 }
 
-/** The ids of the messages that can still arrive: in the network or a mailbox, in a clogged link's buffer, or with their sender. */
+/** The ids of the messages that can still arrive: in the network or a mailbox, in a link's buffer, or with their sender. */
 function idsUnderWay({ nodes, network }: Cluster): ReadonlySet<string> {
-  const clogged = nodes.flatMap((from) =>
-    nodes.flatMap((to) => (from === to ? [] : (network?.peek(from.index, to.index).clog?.held ?? []))),
+  const buffered = nodes.flatMap((from) =>
+    nodes.flatMap((to) => (from === to ? [] : (network?.peek(from.index, to.index).held ?? []))),
   );
-  const bodies = [...nodes.flatMap(bodiesUnderWay), ...clogged.map(({ signal }) => signal.body)];
+  const bodies = [...nodes.flatMap(bodiesUnderWay), ...buffered.map(({ signal }) => signal.body)];
   return new Set([...bodies.flatMap((body) => envelopeIn(body) ?? []), ...nodes.flatMap(heldOn)].map(idOf));
 }
 

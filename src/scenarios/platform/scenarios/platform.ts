@@ -63,7 +63,12 @@ const WITHOUT_FEATURES: Scenario = {
   ...summaryIn(manifest, "platform"),
   nodes: DEFAULT_NODES,
   nodesParameter: "nodes",
-  link: { latencyUs: { kind: "shifted_exponential", shift: 8_000, mean: 5_000 }, minUs: 8_000, lossPpm: 0 },
+  link: {
+    latencyUs: { kind: "shifted_exponential", shift: 8_000, mean: 5_000 },
+    minUs: 8_000,
+    lossPpm: 0,
+    retransmits: true,
+  },
   schedulers: 4,
   handlerCostUs: 15,
   parameters: PARAMETERS,
