@@ -1,6 +1,6 @@
 /**
  * The public API of `mabeam-live` for Node; docs/code.md introduces it.
- * Every name here is kept in all later releases.
+ * A later release changes a name only where users gain, with a step in docs/upgrading.md.
  *
  * In the examples, `counter` is the server from the example of `defineServer`. Code after "In a process" belongs in a
  * generator callback, on a node that runs `counter` (from 0) and the example's `children`.

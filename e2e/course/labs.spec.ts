@@ -386,9 +386,6 @@ test("a teacher's lab is approved, stays in the list, and reaches a student by l
     .replace('title: "Supervised counter"', 'title: "<i>Mine</i>"');
   await page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
   await openLabs(page, "#/labs");
-  await upload(page, "same-id.ts", Buffer.from(source("lab.ts")));
-  await button(page, "Add this lab").click();
-  await expect(page.getByRole("alert")).toContainText("is the id of a built-in lab");
   await button(page, "Close the labs").click();
   const dataTransfer = await page.evaluateHandle((text) => {
     const transfer = new DataTransfer();

@@ -1,7 +1,6 @@
 /** Public API: a user's platform feature. It has the same contract as the built-in ones. */
 
 import type { Parameters } from "#beam/world/scenario.ts";
-import { RESERVED_FEATURES, RESERVED_PARAMETERS } from "#catalog/reserved-names.ts";
 import type { PlatformFeature } from "#mabeam/platform/index.ts";
 import { variablesOfFeatures } from "#mabeam/tuning/model/index.ts";
 import type { Interest, SettingVariable, VariableDefinition } from "#mabeam/variable-definition/index.ts";
@@ -65,7 +64,6 @@ export function defineFeature<AgentState extends Term>(definition: FeatureDefini
   const { id, title = id, summary = "" } = definition;
   if (typeof id !== "string" || !/^[a-z][a-z0-9_-]{0,59}$/.test(id))
     throw new Error(`defineFeature needs an id of up to 60 lower-case letters, digits, - and _; got ${id}`);
-  if (RESERVED_FEATURES.has(id)) throw new Error(`"${id}" is the id of a built-in feature; choose another`);
   if (typeof title !== "string" || typeof summary !== "string")
     throw new Error(`feature ${id}: title and summary must be strings`);
   const interests = interestDefinitions(`feature ${id}: interests`, definition.interests);
@@ -75,9 +73,6 @@ export function defineFeature<AgentState extends Term>(definition: FeatureDefini
     summary,
     ...partsOf(definition),
     isOwn: true,
-    hidingParameters: Object.keys(definition.parameters ?? {}).filter(
-      (name) => !RESERVED_PARAMETERS.has(name),
-    ),
     defaults: defaultsIn(definition),
     variables: variableDefinitions({ ...definition, interests }),
     interests: () => interests,

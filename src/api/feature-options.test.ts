@@ -152,8 +152,6 @@ describe("a bad definition", () => {
     [{ settings: { "a.b": 3 } }, "write it as { initial, min, max }"],
     [{ parameters: { size: { initial: 5, max: 3 } } }, "outside min and max"],
     [{ checkers: [() => undefined] }, "must hold results of defineChecker"],
-    [withAction("crash_node", {}), "is a built-in action"],
-    [withAction("stop_it", { phrase: "crash {target}" }), "already means the action crash_node"],
     [withAction("stop_it", { phrase: "stop it" }), "have each of {target} once"],
     [withAction("stop_it", { run: undefined }), "needs a run function"],
   ])("%j is refused", (options, message) => {

@@ -203,7 +203,6 @@ describe("a mistake names the feature and the field", () => {
       'the feature a and the feature b both have the variable "x"',
     );
     expect(() => definePlatform({ features: ["servng"] })).toThrow("did you mean serving?");
-    expect(() => defineFeature({ id: "serving" })).toThrow("is the id of a built-in feature");
   });
 
   it.each<[Partial<VariableDefinition>, string]>([

@@ -8,7 +8,6 @@ import { ALERT_ACTIONS } from "#foundation/alerts/index.ts";
 import { CONSENSUS_ACTIONS } from "#foundation/consensus/index.ts";
 import { VARIABLE_ACTIONS } from "#mabeam/variables/index.ts";
 import { ACTION_LISTS } from "./generated/actions.ts";
-import { RESERVED_ACTIONS } from "./reserved-names.ts";
 
 export const ALL_ACTIONS: ActionSet = CORE_ACTIONS.with([
   ...VARIABLE_ACTIONS,
@@ -17,12 +16,11 @@ export const ALL_ACTIONS: ActionSet = CORE_ACTIONS.with([
   ...ACTION_LISTS.flat(),
 ]);
 
-/** All actions and a user's own. A plan tries phrases in order, so the user's come before those whose names are not reserved. */
+/** All actions and a user's own. A plan tries phrases in order, so the user's come first. */
 export function addOwnActions(own: readonly ActionSpec[]): ActionSet {
   if (own.length === 0) return ALL_ACTIONS;
   const builtIn = ALL_ACTIONS.specs.filter(({ kind }) => own.every((one) => one.kind !== kind));
-  const isReserved = ({ kind }: ActionSpec): boolean => RESERVED_ACTIONS.has(kind);
-  return new ActionSet([...builtIn.filter(isReserved), ...own, ...builtIn.filter((one) => !isReserved(one))]);
+  return new ActionSet([...own, ...builtIn]);
 }
 
 /** With the actions that a user's features add to this scenario. */

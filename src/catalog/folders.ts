@@ -28,7 +28,12 @@ export function hasOwnTeam(run: Pick<RunOutline, "features"> | undefined): boole
 }
 
 /** The built-in scenarios that run a user's code. */
-const HOSTS_OF_CODE = ["platform", "objective", "python-policy", "python-objective"];
+export const HOSTS_OF_CODE: readonly string[] = [
+  "platform",
+  "objective",
+  "python-policy",
+  "python-objective",
+];
 
 /** The id under which the catalog may list the run's scenario. A user's own has none, even if a built-in one has its id. */
 export function findCatalogId({ scenario, parameters }: RunOutline): string | undefined {

@@ -3,7 +3,6 @@
 import { GALLERY_SECTIONS, type GallerySectionId, type ScenarioEntry } from "#analysis/catalog.ts";
 import { matching, type Searchable } from "#analysis/search/match.ts";
 import { ensure } from "#beam/base/index.ts";
-import { releasedTopicOf } from "./released-topics.ts";
 import { SUMMARIES } from "./summaries.ts";
 
 export interface GalleryEntry {
@@ -85,7 +84,7 @@ export function sectionOf({ id, variantOf }: ScenarioEntry): GallerySection {
 
 export function searchableScenario(entry: ScenarioEntry): Searchable {
   const { id, title, subtitle = "", summary, keywords = [] } = entry;
-  const group = `${sectionOf(entry).title} ${releasedTopicOf(id) ?? ""}`;
+  const group = sectionOf(entry).title;
   return { group, text: title, keywords: [...keywords, id, subtitle], description: summary };
 }
 

@@ -3,7 +3,6 @@
 import type { ScenarioEntry } from "#analysis/catalog.ts";
 import { type CommandBody, fail, parseOptions } from "#api/node/subcommand.ts";
 import { findScenarios, GALLERY, RECOMMENDED, scenariosOf, sectionOf } from "#catalog/gallery.ts";
-import { releasedTopicOf } from "#catalog/released-topics.ts";
 import { featuresText, listFeatures, listParameters } from "./list-features.ts";
 
 const USAGE = `usage: mabeam list [TEXT] [options]
@@ -14,8 +13,8 @@ as the gallery's filter does.
 
   --features    print only the features that --with can add to the platform
   --with A,B    print the parameters of SCENARIO (default platform) with these features; --with "" for none
-  --json        print one JSON array: "topic" is a scenario's subject, chapter the id of its chapter, and variantOf
-                the entry of which it is a variant
+  --json        print one JSON array: chapter is the id of a scenario's chapter, and variantOf the entry of which
+                it is a variant
   --markdown    print a Markdown page
 
 Exit code 1 when nothing matches, 2 for a wrong command.`;
@@ -45,10 +44,9 @@ export const listCommand: CommandBody = {
 
 function asJson(entry: ScenarioEntry): object {
   const { id, title, subtitle, summary, keywords = [], variantOf = null } = entry;
-  const section = sectionOf(entry);
-  const topic = releasedTopicOf(id) ?? section.title;
+  const chapter = sectionOf(entry).id;
   const isRecommended = RECOMMENDED.includes(entry);
-  return { id, title, subtitle, topic, summary, keywords, isRecommended, chapter: section.id, variantOf };
+  return { id, title, subtitle, summary, keywords, isRecommended, chapter, variantOf };
 }
 
 /** In the gallery's order, in which variants follow their entry. */

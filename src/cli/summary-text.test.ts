@@ -74,3 +74,17 @@ it("opens a table's summary with the report, and calls R² by its name", () => {
     /^R² .*\nBaselines: dummy .*, linear .*\nThe model .*\nNote: /,
   );
 });
+
+it.each([
+  ["edge", "devices"],
+  ["federated", "federated"],
+  ["learning-together", "together"],
+  ["compute-market", "economy"],
+])("names a regression's scores r2 in the summary and in the section of %s", (feature, section) => {
+  const run = openOnTable("platform", { nodes: 4, target: "body_mass_g", with: feature });
+  run.advance(1_000_000, Number.POSITIVE_INFINITY);
+  const summary = run.world.scenario.summarize(run.world.nodes, run.world);
+  expect(summary).toMatchObject({ r2: expect.any(Number), baselineR2: expect.any(Number) });
+  expect(JSON.stringify(summary[section])).toContain('"r2":');
+  expect(JSON.stringify(summary)).not.toMatch(/"\w*accuracy":/i);
+});

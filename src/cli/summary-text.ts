@@ -20,7 +20,7 @@ export function summaryLines(summary: unknown): string[] {
   const plain = withTuningTables(json);
   const { data, report } = resultsIn(plain);
   if (data?.metric === undefined && !report) return recordLines(plain);
-  const rest = recordLines(forText(plain, data?.metric === "r2") as Fields);
+  const rest = recordLines(withoutReports(plain) as Fields);
   return report ? [...reportLines(report), "", ...rest] : rest;
 }
 
@@ -30,10 +30,12 @@ export function summaryLines(summary: unknown): string[] {
  */
 export function compactLines(name: string, section: unknown, keys?: PlatformFeature["keyResults"]): string[] {
   const labels = keys?.map((key) => (typeof key === "string" ? ([key, key] as const) : key));
-  const chosen = (record: Fields): Fields =>
-    labels
-      ? Object.fromEntries(labels.map(([key, label, scale = 1]) => [label, scaled(record[key], scale)]))
+  const chosen = (record: Fields): Fields => {
+    const present = labels?.filter(([key]) => key in record);
+    return present
+      ? Object.fromEntries(present.map(([key, label, scale = 1]) => [label, scaled(record[key], scale)]))
       : record;
+  };
   if (isInline(section)) return entryLines(name, section);
   if (Array.isArray(section)) {
     const cut = section.length > COMPACT.rows ? `, the last ${COMPACT.rows} of ${section.length}` : "";
@@ -106,16 +108,14 @@ export function tableResultLines(summary: unknown): string[] {
   ];
 }
 
-/** Leaves out reports, which have a text of their own. Released fields hold R² under the name of accuracy. */
-function forText(value: unknown, isRegression: boolean): unknown {
-  if (Array.isArray(value)) return value.map((item) => forText(item, isRegression));
+/** Reports have a text of their own. */
+function withoutReports(value: unknown): unknown {
+  if (Array.isArray(value)) return value.map(withoutReports);
   if (!isRecord(value)) return value;
-  const nameOf = (key: string): string =>
-    isRegression && /accuracy/i.test(key) ? labelOf(key).replace(/\baccuracy\b/, "R²") : key;
   const kept = Object.entries(value).filter(
     ([key, field]) => key !== "report" || !(field === null || isReport(field)),
   );
-  return Object.fromEntries(kept.map(([key, field]) => [nameOf(key), forText(field, isRegression)]));
+  return Object.fromEntries(kept.map(([key, field]) => [key, withoutReports(field)]));
 }
 
 function recordLines(record: Fields): string[] {
@@ -216,6 +216,7 @@ function rounded(value: number, digits: number): string {
 
 /** `firedAtUs` becomes "fired at". Keys in any other style are names, and stay as they are. */
 function labelOf(key: string): string {
+  if (/^(r|[a-z]+R)2$/.test(key)) return `${key.slice(0, -2)} R²`.trimStart();
   if (!/^[a-z][a-z\d]*(?:[A-Z][a-z\d]+)+$/.test(key)) return printable(key);
   const name = isMicroseconds(key) ? key.slice(0, -2) : key;
   return name.replace(/[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`);

@@ -1,6 +1,6 @@
 /**
- * Reads a run's results: its scenario's own, then one for each line of its charts. They need no samples, so lean (unrecorded) runs
- * have them too.
+ * Reads a run's results: its scenario's own, then one for each line of its charts, and for each `:telemetry` measurement. They need
+ * no samples, so lean (unrecorded) runs have them too.
  */
 
 import { SECOND_US } from "#beam/base/index.ts";
@@ -8,7 +8,11 @@ import { labelOf } from "#beam/world/messages.ts";
 import type { RunResult } from "#beam/world/run-result.ts";
 import type { ScenarioChart } from "#beam/world/scenario.ts";
 import type { World } from "#beam/world/world.ts";
+import { listMeasurements } from "./measurements.ts";
 import type { Sample } from "./samples.ts";
+
+/** The start of the id of each result that is a `:telemetry` measurement. */
+export const MEASUREMENT_FAMILY = "telemetry_measurements";
 
 const PER_SECOND = / ?per s$/;
 
@@ -17,18 +21,31 @@ export function readResults(world: World): readonly RunResult[] {
   const charts = Object.fromEntries(
     (world.scenario.charts ?? []).map(({ id, read }) => [id, read(world.nodes)]),
   );
-  return resultsIn(world, { atUs: world.nowUs, charts, results: world.scenario.results?.(world) ?? [] });
+  const results = world.scenario.results?.(world) ?? [];
+  const eventTotals = world.scenario.eventTotals?.(world) ?? [];
+  return resultsIn(world, { atUs: world.nowUs, charts, results, eventTotals });
 }
 
 /** The results at the time of a sample, which a run takes at each whole virtual second. */
 export function resultsIn(
   world: World,
-  { atUs, charts, results = [] }: Pick<Sample, "atUs" | "charts" | "results">,
+  {
+    atUs,
+    charts,
+    results = [],
+    eventTotals = [],
+  }: Pick<Sample, "atUs" | "charts" | "results" | "eventTotals">,
 ): readonly RunResult[] {
   const lines = (world.scenario.charts ?? []).flatMap((chart) =>
     chart.hasNoResults ? [] : chartResults(world, chart, charts[chart.id] ?? {}, atUs),
   );
-  return [...results, ...lines].map((one) => (Number.isFinite(one.value) ? one : { ...one, value: null }));
+  const measurements = listMeasurements(eventTotals).map(({ name, unit, read }): RunResult => {
+    const value = read({ eventTotals })["mean"] ?? null;
+    return { id: `${MEASUREMENT_FAMILY}/${name}`, title: name, unit, kind: "final", value };
+  });
+  return [...results, ...lines, ...measurements].map((one) =>
+    Number.isFinite(one.value) ? one : { ...one, value: null },
+  );
 }
 
 function chartResults(

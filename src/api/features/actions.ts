@@ -8,7 +8,6 @@ import { readPhrase } from "#beam/world/faults/read-phrase.ts";
 import { whyLostBy } from "#beam/world/faults/request-action.ts";
 import { reportDone, reportRefused } from "#beam/world/outcomes.ts";
 import { addOwnActions } from "#catalog/actions.ts";
-import { RESERVED_ACTIONS } from "#catalog/reserved-names.ts";
 import { refuseUnknown } from "../arguments.ts";
 import type { ActionOption, Scalar } from "../feature-options.ts";
 import { entriesOf, nextState, requireTypes, withoutWaiting } from "./options.ts";
@@ -36,7 +35,6 @@ export function actionSpecs<State>(
     const here = `${where}: ${kind}`;
     if (!/^[a-z][a-z0-9_]{0,59}$/.test(kind))
       throw new Error(`${where}: "${kind}" must be up to 60 lower-case letters, digits and _`);
-    if (RESERVED_ACTIONS.has(kind)) throw new Error(`${here} is a built-in action; choose another name`);
     refuseUnknown(here, option, [
       "title",
       "summary",
@@ -148,10 +146,6 @@ function checkPhrase(where: string, spec: ActionSpec, words: string): void {
   if (!read.ok)
     throw new Error(
       `${where}: a plan cannot read "${example}"; use lower-case words between spaces (${read.error})`,
-    );
-  if (read.value.kind !== spec.kind)
-    throw new Error(
-      `${where}: "${example}" already means the action ${read.value.kind}; choose another phrase`,
     );
 }
 

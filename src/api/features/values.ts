@@ -4,6 +4,7 @@ import type { FieldSpec } from "#beam/world/faults/action-spec.ts";
 import type { ParameterSpec, Parameters } from "#beam/world/scenario.ts";
 import type { SettingSpec } from "#foundation/config/index.ts";
 import { defineHook } from "#foundation/hooks/index.ts";
+import { WITH_PARAMETER } from "#mabeam/platform/index.ts";
 import { refuseUnknown } from "../arguments.ts";
 import type { ValueOption } from "../feature-options.ts";
 import { DOTTED_NAME, entriesOf, requireTypes } from "./options.ts";
@@ -16,6 +17,9 @@ export function parameterSpecs(where: string, values: Values): readonly Paramete
   return entriesOf(where, values).map(([name, option]) => {
     if (!/^[a-z][\w.]{0,59}$/i.test(name))
       throw new Error(`${where}: "${name}" must be a word of up to 60 letters, digits and _`);
+    // A host reads this parameter to load the run's features, before it knows the user's.
+    if (name === WITH_PARAMETER)
+      throw new Error(`${where}: "${name}" lists a run's features; choose another name`);
     const given = typeof option === "object" && option !== null ? option : { initial: option };
     refuseUnknown(`${where}: ${name}`, given, ["initial", "title", "min", "max", "isWhole", "choices"]);
     requireTypes(`${where}: ${name}`, given, "string", ["title"]);

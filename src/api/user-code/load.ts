@@ -6,7 +6,7 @@
 
 import { isBuiltOnListed } from "#analysis/catalog.ts";
 import type { Scenario } from "#beam/world/scenario.ts";
-import { RESERVED_SCENARIOS } from "#catalog/reserved-names.ts";
+import { HOSTS_OF_CODE } from "#catalog/folders.ts";
 import { CODE_PARAMETER, type UserCode } from "#worker/user-code.ts";
 import { CodeError, needsItsLab } from "./code-error.ts";
 import { freezeConstant } from "./freeze.ts";
@@ -92,6 +92,6 @@ function namingProblem(scenario: Scenario): string | undefined {
   if (parameters.some(({ name }) => name === CODE_PARAMETER))
     return `the parameter name "${CODE_PARAMETER}" is reserved`;
   if (!/^[\w-]{1,60}$/.test(id)) return `a scenario's id is up to 60 letters, digits, - and _; got "${id}"`;
-  if (!RESERVED_SCENARIOS.has(id) || isBuiltOnListed(scenario)) return undefined;
-  return `"${id}" is the id of a built-in scenario; choose another`;
+  if (!HOSTS_OF_CODE.includes(id) || isBuiltOnListed(scenario)) return undefined;
+  return `"${id}" is the id of a built-in scenario that runs users' code; choose another`;
 }

@@ -1,7 +1,4 @@
-/**
- * A user's name wins over a later built-in one. The later names are those that a release added after users could define that kind
- * of thing, and those of today's catalog, so a new name is tested as soon as it exists.
- */
+/** A user's name wins over a built-in one. The names come from today's catalog, so a new one is tested as soon as it exists. */
 
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -14,44 +11,19 @@ import { runPlatform } from "#api/testkit/platform.ts";
 import { playTeam } from "#api/user-code/elixir/testkit/play-team.ts";
 import { writePhrase } from "#beam/world/faults/phrases.ts";
 import { readPhrase } from "#beam/world/faults/read-phrase.ts";
+import { defaultsOf } from "#beam/world/parameter-defaults.ts";
 import { ALL_ACTIONS, allActionsFor } from "#catalog/actions.ts";
-import { foldersOf } from "#catalog/folders.ts";
+import { foldersOf, HOSTS_OF_CODE } from "#catalog/folders.ts";
 import { PLATFORM_FEATURES } from "#catalog/generated/features.ts";
 import { SCENARIO_FOLDERS } from "#catalog/generated/folders.ts";
-import * as reserved from "#catalog/reserved-names.ts";
 import { firstPageOfRun, pagesOf } from "#dashboard/state/navigation/index.ts";
 import { loadElixir } from "#elixir/index.ts";
 import { compileForPlatform } from "#elixir/platform/index.ts";
 import { platform } from "#scenarios/platform/scenarios/platform.ts";
-import { RELEASES, readReleased, runCommand } from "#testing/testkit/released.ts";
+import { runCommand } from "#testing/testkit/released.ts";
 import { faultFacade } from "#worker/fault-facade.ts";
 import { inputFacts } from "#worker/input-facts.ts";
 import { defineFeature, measureScenario } from "../../index.ts";
-import { RETIRED_PARAMETERS } from "./testkit/fields.ts";
-
-const surfaceOf = (release) => readReleased(release, "surface.json");
-const SURFACES = RELEASES.map(surfaceOf);
-/** Users have had scenarios since the second release, and features and labs since the third. */
-const FIRST = ["0e92253", "504deaa5", "c27d7183"].map(surfaceOf);
-
-const NAMES = {
-  ACTIONS: (surface) => surface.actionKinds,
-  FEATURES: (surface) => surface.features ?? [],
-  LABS: (surface) => surface.labs ?? [],
-  PARAMETERS: (surface) => Object.keys(surface.scenarios.platform?.parameters ?? {}),
-  SCENARIOS: (surface) => Object.keys(surface.scenarios),
-};
-
-const firstNames = (kind: string) =>
-  new Set(FIRST.slice(0, kind === "SCENARIOS" ? 2 : 3).flatMap(NAMES[kind])).difference(
-    new Set(kind === "PARAMETERS" ? RETIRED_PARAMETERS : []),
-  );
-
-function laterNames(kind: string, today: Iterable<string>): string[] {
-  return [...new Set([...SURFACES.flatMap(NAMES[kind]), ...today])].filter(
-    (name) => !firstNames(kind).has(name),
-  );
-}
 
 const folder = mkdtempSync(join(tmpdir(), "mabeam-names-"));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -59,19 +31,15 @@ afterAll(() => rmSync(folder, { recursive: true }));
 const SMALL = { nodes: 1, agentsPerNode: 1 };
 const statesOf = (run, id = "mine") => clusterOf(run.world, undefined).agentStates(id);
 
-it.each(Object.keys(NAMES))("reserves only the first %s", (kind) => {
-  expect(reserved).toHaveProperty(`RESERVED_${kind}`, firstNames(kind));
-});
-
 describe("a user's action", () => {
-  const kinds = laterNames("ACTIONS", ALL_ACTIONS.kinds);
+  const kinds = ALL_ACTIONS.kinds;
   const withActions = (actions, builtIn = []) =>
     definePlatform({
       features: [defineFeature({ id: "mine", agent: { state: [], actions } }), ...builtIn],
     });
 
   it("is planned, narrated and replayed with its own fields", async () => {
-    expect(kinds).toEqual(expect.arrayContaining(["force", "set_limit", "start_sharing"]));
+    expect(kinds).toEqual(expect.arrayContaining(["crash_node", "propose", "set_limit"]));
     const action = `{ fields: { size: { initial: 1, min: 0, max: 9 } }, run: (_ctx, { size }, sum) => sum + size }`;
     writeFileSync(
       join(folder, "actions.ts"),
@@ -95,7 +63,7 @@ describe("a user's action", () => {
     expect(again.stdout).toContain("equal to the journal's hash");
   });
 
-  it("wins a phrase of a later action, also on the page", async () => {
+  it("wins a phrase of a built-in action, also on the page", async () => {
     const phrase = "move {target} to the interest {interest}";
     const line = "move agent_01 to the interest speed";
     expect(readPhrase(line, ALL_ACTIONS)).toMatchObject({ value: { kind: "move_to_interest" } });
@@ -108,7 +76,10 @@ describe("a user's action", () => {
   });
 
   it("leaves the meaning of every built-in phrase as it is", () => {
-    const actions = allActionsFor(withActions({ wave: { run: () => [] } }));
+    const near = (verb) => [`${verb}_it`, { phrase: `${verb} {target} gently`, run: () => [] }];
+    const actions = allActionsFor(
+      withActions(Object.fromEntries(["wave", "heal", "kill", "crash"].map(near))),
+    );
     const TARGETS = {
       node: "n1",
       link: "n1-n2",
@@ -129,21 +100,19 @@ describe("a user's action", () => {
   });
 });
 
-it.each(
-  laterNames(
-    "FEATURES",
-    PLATFORM_FEATURES.map(({ id }) => id),
-  ),
-)("a user's feature %s gets nothing of the built-in one", async (id) => {
-  const scenario = definePlatform({
-    features: [defineFeature({ id, agent: { state: 7 } })],
-  });
-  const { run } = await runPlatform(scenario, { until: "1s", parameters: { ...SMALL, with: id } });
-  expect(statesOf(run, id)).toEqual({ agent_01: 7 });
-  expect(foldersOf({ scenario: "platform", features: run.world.scenario.features })).toEqual(["platform"]);
-});
+it.each(PLATFORM_FEATURES.map(({ id }) => id))(
+  "a user's feature %s gets nothing of the built-in one",
+  async (id) => {
+    const scenario = definePlatform({
+      features: [defineFeature({ id, agent: { state: 7 } })],
+    });
+    const { run } = await runPlatform(scenario, { until: "1s", parameters: { ...SMALL, with: id } });
+    expect(statesOf(run, id)).toEqual({ agent_01: 7 });
+    expect(foldersOf({ scenario: "platform", features: run.world.scenario.features })).toEqual(["platform"]);
+  },
+);
 
-it.each(laterNames("SCENARIOS", SCENARIO_FOLDERS.keys()))(
+it.each([...SCENARIO_FOLDERS.keys()].filter((id) => !HOSTS_OF_CODE.includes(id)))(
   "a user's scenario %s runs, and has no pages of the built-in one",
   async (id) => {
     writeFileSync(
@@ -169,19 +138,21 @@ describe("a user's parameter", () => {
     const parameters = Object.fromEntries(names.map((name) => [name, "on"]));
     const agent = { state: [], onStart: (ctx) => names.map((name) => readParameter(ctx, name)) };
     const features = [defineFeature({ id: "mine", parameters, agent }), ...builtIn];
-    const options = { until: "2s", parameters: { ...SMALL, [names[0]]: "given" } };
+    const options = {
+      until: "1s",
+      parameters: { ...defaultsOf(platform.parameters), ...parameters, [names[0]]: "given" },
+    };
     const { run } = await runPlatform(definePlatform({ features }), options);
     const { events, scenario, nodes } = run.world;
     return { events, read: statesOf(run).agent_01, summary: scenario.summarize(nodes, run.world) };
   }
 
   it("is read by the user's code, while the platform keeps its default", async () => {
-    // This one changes how the platform is built, and has tests of its own.
-    const names = laterNames(
-      "PARAMETERS",
-      platform.parameters.map(({ name }) => name),
-    ).filter((name) => name !== "tuning");
-    expect(names).toEqual(expect.arrayContaining(["drawnDigits", "split", "tableReader"]));
+    // These two change how the platform is built, and have tests of their own.
+    const names = platform.parameters
+      .map(({ name }) => name)
+      .filter((name) => !["tuning", "with"].includes(name));
+    expect(names).toEqual(expect.arrayContaining(["nodes", "data", "protocol", "split"]));
     for (const ordered of [names, names.toReversed()]) {
       const seen = await observe(ordered);
       expect(seen.read).toEqual(["given", ...names.slice(1).map(() => "on")]);
@@ -217,9 +188,8 @@ describe("a user's parameter", () => {
     expect(metrics.agents.median).toBe(3);
   });
 
-  it("is refused if the platform has always had it", () => {
-    const features = [defineFeature({ id: "mine", parameters: { momentum: 1 } })];
-    expect(() => definePlatform({ features })).toThrow('both have the parameter "momentum"');
+  it("cannot be the list of a run's features", () => {
+    expect(() => defineFeature({ id: "mine", parameters: { with: 1 } })).toThrow("lists a run's features");
   });
 });
 

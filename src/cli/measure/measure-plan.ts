@@ -11,7 +11,7 @@ import {
   type SweepPlan,
 } from "#analysis/experiments/sweep.ts";
 import { pointText } from "#analysis/experiments/sweep-text.ts";
-import { readResults } from "#analysis/run/results.ts";
+import { MEASUREMENT_FAMILY, readResults } from "#analysis/run/results.ts";
 import { outputPath } from "#api/node/files.ts";
 import { NATS_OPTIONS, type NatsServer, natsServerOf } from "#api/node/nats-options.ts";
 import { readResources } from "#api/node/resources.ts";
@@ -121,13 +121,17 @@ function sweepOf(run: RunPlan, vary: Sweep["vary"], count: number): Result<Sweep
 }
 
 /**
- * Why `--result` names no result of the run, if so. The ids of charts' lines and agents' fields appear only during a run, so only
- * their prefix is checked.
+ * Why `--result` names no result of the run, if so. The ids of charts' lines, measurements and agents' fields appear only during a
+ * run, so only their prefix is checked.
  */
 function whyNoResult(run: RunPlan, wanted: string): string | undefined {
   const { world } = openPlan(run, { checks: false, isLean: true });
   const charts = (world.scenario.charts ?? []).filter(({ hasNoResults }) => !hasNoResults);
-  const families = [...charts.map(({ id }) => id), ...(ownTeamOf(world.nodes[0]) ? ["agents"] : [])];
+  const families = [
+    ...charts.map(({ id }) => id),
+    ...(world.scenario.eventTotals ? [MEASUREMENT_FAMILY] : []),
+    ...(ownTeamOf(world.nodes[0]) ? ["agents"] : []),
+  ];
   const isInFamily = (id: string): boolean => families.some((family) => id.startsWith(`${family}/`));
   const ids = [...readResults(world), ...METRICS].map(({ id }) => id).filter((id) => !isInFamily(id));
   if (ids.includes(wanted) || isInFamily(wanted)) return undefined;

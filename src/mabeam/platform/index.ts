@@ -274,7 +274,7 @@ export {
 export type { Quantity } from "./readings/quantity.ts";
 export { readRankedLevels } from "./readings/ranked-levels.ts";
 export { replayEqualsLive } from "./readings/replay-checker.ts";
-export { objectiveResults, scoreResult } from "./readings/results.ts";
+export { nameScores, objectiveResults, scoreResult } from "./readings/results.ts";
 export {
   type PlatformSample,
   readAccuracy,

@@ -1,7 +1,7 @@
 /**
  * **The learning task** leaves out rows without a target. For a regression, the agents train on the Huber loss of the
- * standardised target. Their R² stops at 0, and takes the place of accuracy in `summary.accuracy`, in metrics and in
- * exports; `summary.data.metric` is then `r2`. `summary.data` also lists the used columns and the notes, and
+ * standardised target. Their R² stops at 0, and is `summary.r2`. In metrics and in exports it takes the place of
+ * accuracy, and `summary.data.metric` is then `r2`. `summary.data` also lists the used columns and the notes, and
  * `summary.baselines` the baselines' scores. The network's rows come from
  * [the three-way split](docs/reference/parameters.md#training-splits), and it never sees the test rows.
  *

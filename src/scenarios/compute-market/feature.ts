@@ -2,7 +2,12 @@
 
 import { defineSupervisor, namedServer, namedSupervisor } from "#beam/otp/index.ts";
 import { CONSENSUS } from "#foundation/consensus/index.ts";
-import type { ClusterExtension, PlatformFeature, PlatformSetup } from "#mabeam/platform/index.ts";
+import {
+  type ClusterExtension,
+  nameScores,
+  type PlatformFeature,
+  type PlatformSetup,
+} from "#mabeam/platform/index.ts";
 import { ACTIONS } from "./actions.ts";
 import { CHECKERS } from "./checkers/index.ts";
 import { manifest } from "./manifest.ts";
@@ -74,5 +79,10 @@ export const FEATURE: PlatformFeature<ComputeMarketParameters> = {
   sample: takeEconomySample,
   results: economyResults,
   keyResults: ["rounds", "auctionPrice", "resalePrice", "efficiency", "modelsSold", "rules"],
-  summarize: (nodes) => ({ economy: summarizeEconomy(nodes) }),
+  summarize(nodes) {
+    const economy = summarizeEconomy(nodes);
+    return {
+      economy: economy && { ...economy, agents: economy.agents.map((one) => nameScores(nodes, one)) },
+    };
+  },
 };

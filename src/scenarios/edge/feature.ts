@@ -10,6 +10,7 @@ import {
   MAX_VOTERS,
   MAY_REPLICATE,
   NODES_WITHOUT_TRAFFIC,
+  nameScores,
   type PlatformFeature,
   type PlatformParameters,
   SUPERVISION_SETTINGS,
@@ -124,6 +125,6 @@ export const FEATURE: PlatformFeature<EdgeParameters> = {
   actions: ACTIONS,
   messages: en,
   sample: takeEdgeSample,
-  keyResults: ["agent", "size", "link", "battery", "tasks", "accuracy", "versionsBehind"],
-  summarize: (nodes) => ({ devices: readDevices(nodes) }),
+  keyResults: ["agent", "size", "link", "battery", "tasks", "accuracy", "r2", "versionsBehind"],
+  summarize: (nodes) => ({ devices: readDevices(nodes).map((device) => nameScores(nodes, device)) }),
 };

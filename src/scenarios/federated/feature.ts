@@ -6,6 +6,7 @@ import { createDatasetModule, TRAINING_COMPARISON } from "#mabeam/agents/core/in
 import {
   type ClusterExtension,
   MODEL_SOURCES,
+  nameScores,
   type PlatformFeature,
   type PlatformParameters,
   type PlatformSetup,
@@ -102,6 +103,8 @@ export const FEATURE: PlatformFeature<FederatedParameters> = {
   results: federationResults,
   summarize(nodes, { parameters }) {
     const summary = summarizeFederation(nodes);
-    return { federated: summary && { ...summary, warnings: krumWarnings(nodes, parameters) } };
+    return {
+      federated: summary && { ...nameScores(nodes, summary), warnings: krumWarnings(nodes, parameters) },
+    };
   },
 };

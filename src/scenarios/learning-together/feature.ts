@@ -37,5 +37,5 @@ export const FEATURE: PlatformFeature = {
   results: togetherResults,
   summarize: (nodes) => ({ together: summarizeTogether(nodes) }),
   // The fields of the summary that are shown first. A pair gives a field another label.
-  keyResults: ["sharing", "accuracy", ["aloneAccuracy", "accuracy alone"]],
+  keyResults: ["sharing", "accuracy", ["aloneAccuracy", "accuracy alone"], "r2", ["aloneR2", "R² alone"]],
 };

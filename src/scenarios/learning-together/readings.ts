@@ -6,7 +6,14 @@
 import type { Node } from "#beam/kernel/index.ts";
 import { sum } from "#beam/numeric/index.ts";
 import type { RunResult } from "#beam/world/run-result.ts";
-import { readAccuracy, readAgentStates, readTeam, scoreResult, taskOf } from "#mabeam/platform/index.ts";
+import {
+  nameScores,
+  readAccuracy,
+  readAgentStates,
+  readTeam,
+  scoreResult,
+  taskOf,
+} from "#mabeam/platform/index.ts";
 import { applyLayers, layersOf, PIXEL_MAX } from "#ml/learning/index.ts";
 import { SHARING } from "./model/names.ts";
 import { SPECIALIST } from "./model/role.ts";
@@ -62,7 +69,7 @@ export function togetherResults(nodes: readonly Node[]): readonly RunResult[] {
 /** This feature's section of the run summary. `tasks` is the number of training tasks of the running agents. */
 export function summarizeTogether(nodes: readonly Node[]): object {
   const tasks = [...readAgentStates(nodes).values()].reduce((sum, { learnt }) => sum + learnt.tasks, 0);
-  return { ...takeTogetherSample(nodes), tasks, trainsOn: readTrainedClasses(nodes) };
+  return { ...nameScores(nodes, takeTogetherSample(nodes)), tasks, trainsOn: readTrainedClasses(nodes) };
 }
 
 /** Maps each running agent's name to the digit that it predicts for these pixels, using the model that it validated last. */

@@ -23,7 +23,7 @@ import {
 import { ELIXIR_APPLICATION, isExampleProject } from "#worker/user-code.ts";
 import { defineScenario } from "../../define-scenario.ts";
 import { CodeError, NOTHING_TO_RUN } from "../code-error.ts";
-import { messagesOf, summaryOf, TELEMETRY_CHARTS } from "./application-views.ts";
+import { messagesOf, summaryOf, TELEMETRY_CHART } from "./application-views.ts";
 import { codeReadOf } from "./code-read.ts";
 import { processNamesOf } from "./process-names.ts";
 
@@ -88,7 +88,7 @@ export function applicationScenario(
     ...processNamesOf(project),
     isStarting: isFirstStartUnderWay,
     messages: messagesOf(program),
-    ...(program.atoms.has("telemetry") && { charts: TELEMETRY_CHARTS }),
+    ...(program.atoms.has("telemetry") && { charts: [TELEMETRY_CHART] }),
     eventTotals: readEventTotals,
     nameTables: NAME_TABLES,
     measure: recordCluster,

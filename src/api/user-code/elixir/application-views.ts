@@ -1,7 +1,6 @@
 /** How an Elixir application shows in the event log, the charts and the summary. */
 
 import { formatElixir, formatTerm, isTagged, type Node, type Term } from "#beam/kernel/index.ts";
-import { sum } from "#beam/numeric/index.ts";
 import { callbackStateOf } from "#beam/otp/index.ts";
 import { CONSOLE_EVENT, type ConsoleFact } from "#beam/world/console.ts";
 import type { DomainEvent } from "#beam/world/domain-log.ts";
@@ -94,48 +93,21 @@ export function messagesOf(program: CompiledProject["program"]): Messages {
   };
 }
 
-function totalsOf(
-  lines: readonly (readonly [name: string, value: number])[],
-): Map<string, readonly number[]> {
-  const totals = new Map<string, readonly number[]>();
-  for (const [name, value] of lines) totals.set(name, [...(totals.get(name) ?? []), value]);
-  return totals;
-}
-
 function countsOf(nodes: readonly Node[]): (readonly [string, number])[] {
-  const counts = nodes.flatMap(telemetryOn).map(([event, count]) => [event, count] as const);
-  return [...totalsOf(counts)].map(([event, values]) => [event, sum(values)]);
+  const counts = new Map<string, number>();
+  for (const [event, count] of nodes.flatMap(telemetryOn))
+    counts.set(event, (counts.get(event) ?? 0) + count);
+  return [...counts];
 }
 
-/** The clocks of `:telemetry.span/3` are too large to share an axis with anything. */
-function measurementsOf(nodes: readonly Node[]): (readonly [string, number])[] {
-  const latest = nodes
-    .flatMap(telemetryOn)
-    .flatMap(([event, , numbers]) =>
-      numbers.flatMap(([key, value]) =>
-        /^(monotonic|system)_time$/.test(key) ? [] : [[`${event}.${key}`, value] as const],
-      ),
-    );
-  return [...totalsOf(latest)].map(([name, values]) => [name, sum(values) / values.length]);
-}
-
-/** For exports and claims. The Telemetry page and Compare draw each measurement by itself instead. */
-export const TELEMETRY_CHARTS: readonly ScenarioChart[] = [
-  {
-    id: "telemetry_events",
-    title: "Telemetry events",
-    unit: "per s",
-    kind: "count",
-    read: (nodes) => Object.fromEntries(countsOf(nodes).slice(0, LINES_MAX)),
-  },
-  {
-    id: "telemetry_measurements",
-    title: "Mean measurements",
-    unit: "",
-    kind: "level",
-    read: (nodes) => Object.fromEntries(measurementsOf(nodes).slice(0, LINES_MAX)),
-  },
-];
+/** For exports and claims. The Telemetry page draws each event by itself instead. */
+export const TELEMETRY_CHART: ScenarioChart = {
+  id: "telemetry_events",
+  title: "Telemetry events",
+  unit: "per s",
+  kind: "count",
+  read: (nodes) => Object.fromEntries(countsOf(nodes).slice(0, LINES_MAX)),
+};
 
 function rowOf({ label, depth, process, child, supervisor }: TreeRow, node: Node): object {
   const server = process && callbackStateOf(process);

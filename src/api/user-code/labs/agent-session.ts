@@ -142,9 +142,7 @@ export function createAgentSession(lab: Lab, solver: AgentSolver): LabSession {
     parameters: { stage: { title: "Stage", initial: first.id, choices: lab.stages.map((one) => one.id) } },
     defaults: { nodes },
   });
-  // The platform has a parameter of this name too, which keeps its default.
-  const features = [{ ...feature, hidingParameters: ["stage"] }];
-  const scenario = adaptScenario(definePlatform({ title, features }), (platform) => {
+  const scenario = adaptScenario(definePlatform({ title, features: [feature] }), (platform) => {
     const team = { ...platform, ...solver.adapt?.(platform) };
     return {
       ...team,

@@ -30,7 +30,16 @@ export function withoutQuotes(name: string): string {
  * A null or an empty list says nothing about its fields, and a list has a field if any of its items does.
  */
 export function listLostFields(released: unknown, today: unknown): string[] {
-  return [...new Set(compare(released, [today], ""))];
+  return [...new Set(compare(followUpgradeSteps(released), [today], ""))];
+}
+
+/** From 0.8.0: a listed scenario's `topic` is read from `chapter`, and a regression's R² from `r2` and `baselineR2`. */
+function followUpgradeSteps(report) {
+  if (Array.isArray(report) && report[0]?.topic !== undefined)
+    return report.map(({ topic, ...others }) => ({ ...others, chapter: topic }));
+  if (report?.summary?.data?.metric !== "r2") return report;
+  const { accuracy: r2, baselineAccuracy: baselineR2, ...others } = report.summary;
+  return { ...report, summary: { ...others, r2, baselineR2 } };
 }
 
 function compare(released: unknown, candidates: readonly unknown[], path: string): string[] {

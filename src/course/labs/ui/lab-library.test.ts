@@ -13,13 +13,12 @@ vi.mock("#worker/labs/lab-client.ts", () => ({
   }),
 }));
 
-it("lets an added lab hide a later built-in one, but none of the first labs", async () => {
+it("lets an added lab hide a built-in one", async () => {
   expect(await labFileOf("later")).toMatchObject({ value: { text: "built in" } });
   expect(await addLab({ fileName: "lab.ts", text: "later" })).toEqual({ ok: true, value: "later" });
   const { file, info } = (await openLab("later")).value;
   expect([file.text, info.starters]).toEqual(["later", {}]);
   expect(listBuiltInLabs().map(({ id }) => id)).toEqual(["raft-store"]);
-  expect((await addLab({ fileName: "lab.ts", text: "raft-store" })).error).toContain(
-    "is the id of a built-in lab",
-  );
+  await addLab({ fileName: "lab.ts", text: "raft-store" });
+  expect(listBuiltInLabs()).toEqual([]);
 });

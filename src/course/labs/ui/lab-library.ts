@@ -4,7 +4,6 @@ import type { LabInfo, LabLanguage } from "#analysis/labs/results.ts";
 import { err, ok, type Result } from "#beam/base/index.ts";
 import type { LabEntry } from "#catalog/lab-entry.ts";
 import { LABS } from "#catalog/labs.ts";
-import { RESERVED_LABS } from "#catalog/reserved-names.ts";
 import { type Kept, keep, keptStore, recordOf } from "#dashboard/state/saved/lab-storage.ts";
 import { noteDeliberateSave } from "#dashboard/state/storage/persistence.ts";
 import { describeLab } from "#worker/labs/lab-client.ts";
@@ -29,7 +28,7 @@ const described = new Map<string, LabInfo>();
 
 /** The built-in labs, except those whose id the user has given to an added lab. */
 export function listBuiltInLabs(kept: Kept = keptStore.getState()): readonly LabEntry[] {
-  return LABS.filter(({ id }) => RESERVED_LABS.has(id) || recordOf(kept, "file", id) === undefined);
+  return LABS.filter(({ id }) => recordOf(kept, "file", id) === undefined);
 }
 
 export function solutionName(id: string, language: LabLanguage): string {
@@ -73,7 +72,6 @@ export async function addLab(file: UserCode): Promise<Result<string>> {
   const info = await describe(file);
   if (!info.ok) return info;
   const { id, title, summary } = info.value;
-  if (RESERVED_LABS.has(id)) return err(`“${id}” is the id of a built-in lab. Give this lab another id.`);
   keep("file", id, { title, summary, text: file.text });
   noteDeliberateSave();
   return ok(id);

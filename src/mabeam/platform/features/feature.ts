@@ -96,10 +96,8 @@ export interface PlatformFeature<P = Parameters> extends FeatureSummary {
   /** Parts that several features share. Each runs once if any feature needs it, and is no feature that a user can choose. */
   readonly needs?: readonly PlatformFeature[];
   readonly parameters?: readonly ParameterSpec[];
-  /** Set in a user's feature. It gets nothing of a built-in feature with its id, and its actions hide built-in ones. */
+  /** Set in a user's feature. It gets nothing of a built-in feature with its id, and its actions and parameters hide built-in ones. */
   readonly isOwn?: true;
-  /** The names of those of its parameters that hide a built-in one, where any other is refused as a clash. */
-  readonly hidingParameters?: readonly string[];
   /** Initial values of the platform's parameters that it needs in order to work. What only suits a demonstration belongs in a preset. */
   readonly defaults?: P;
   /** Other limits or titles for the platform's parameters, by name. */

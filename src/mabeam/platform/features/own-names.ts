@@ -7,7 +7,7 @@
  */
 
 import { defaultsOf } from "#beam/world/parameter-defaults.ts";
-import type { Parameters, Scenario } from "#beam/world/scenario.ts";
+import { nodeCountOf, type Parameters, type Scenario } from "#beam/world/scenario.ts";
 import { TUNING_PARAMETER } from "../setup/parameters.ts";
 import type { PlatformFeature } from "./feature.ts";
 
@@ -17,7 +17,7 @@ const OWN = "own:";
 type Part = Pick<PlatformFeature, "actions" | "parameters" | "defaults" | "campaignParameters">;
 
 const hidingNames = (own: readonly PlatformFeature[]): readonly string[] =>
-  own.flatMap(({ hidingParameters = [] }) => hidingParameters);
+  own.flatMap(({ isOwn, parameters = [] }) => (isOwn ? parameters.map(({ name }) => name) : []));
 
 /** The platform or a built-in feature, without what the user's features among `own` hide. */
 export function removeHiddenNames<T extends Part>(part: T, own: readonly PlatformFeature[]): T {
@@ -56,9 +56,10 @@ export function keepHiddenDefaults(
     const values = hidden.map(({ name }) => ({ [name]: defaults[name], [OWN + name]: own[name] }));
     return Object.assign({}, given, ...values);
   };
+  const { nodesParameter = "", ...rest } = scenario;
   const { code, boot, withParameters, checkFiles, startUpUs, warnings, summarize, trainedModel } = scenario;
   return {
-    ...scenario,
+    ...(names.includes(nodesParameter) ? { ...rest, nodes: nodeCountOf(scenario, split({})) } : scenario),
     code: (given, resources) => code(split(given), resources),
     boot: (node, given, seed) => boot(node, split(given), seed),
     ...(withParameters && { withParameters: (given) => withParameters(split(given)) }),

@@ -85,6 +85,13 @@ export function scoreResult(
     : { ...shared, title: `Accuracy ${whose}`, unit: "%", value: score === null ? null : percentOf(score) };
 }
 
+/** For a summary: in a regression, the scores `accuracy` and `…Accuracy` of a record are named `r2` and `…R2`. */
+export function nameScores(nodes: readonly Node[], record: object): object {
+  if (readMetric(nodes) !== "r2") return record;
+  const nameField = (key: string): string => (key === "accuracy" ? "r2" : key.replace(/Accuracy$/, "R2"));
+  return Object.fromEntries(Object.entries(record).map(([key, value]) => [nameField(key), value]));
+}
+
 /** Converts a fraction to per cent without floating-point error, so that 0.57 gives 57 and a share that equals its target meets it. */
 function percentOf(share: number): number {
   return Math.round(share * 1e12) / 1e10;

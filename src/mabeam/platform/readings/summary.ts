@@ -57,7 +57,7 @@ export interface PlatformSummary {
   readonly eventsEmitted: number;
   /** Events that they have stored. */
   readonly eventsStored: number;
-  /** Mean validation accuracy (R² for regression) of the running agents, and of their control models; null when none is running. */
+  /** Mean validation accuracy of the running agents, and of their control models; null when none is running. A regression has `r2` and `baselineR2` instead. */
   readonly accuracy: number | null;
   readonly baselineAccuracy: number | null;
   /** `value` is the one in force. While that is the controller's, `agreed` is the value of `version`. */

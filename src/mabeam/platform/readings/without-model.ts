@@ -40,6 +40,8 @@ export function summaryWithoutModel<Summary extends PlatformSummary>(
     ...summary,
     accuracy: undefined,
     baselineAccuracy: undefined,
+    r2: undefined,
+    baselineR2: undefined,
     objectives: objectives?.filter(
       ({ id, status }) => status === "missed" || TRAINING_OBJECTIVES.every((one) => one.id !== id),
     ),

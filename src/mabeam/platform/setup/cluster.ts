@@ -59,7 +59,6 @@ import { coordinationMonitorModule } from "../calls/protocol-calls.ts";
 import { CALL_CHILDREN, CALL_METRICS, CALL_MODULES, CALL_SERVICES, OPERATIONS } from "../calls/wiring.ts";
 import { extendCluster } from "../features/extend-cluster.ts";
 import type { ClusterExtension, PlatformFeature } from "../features/feature.ts";
-import { restoreOwnParameters } from "../features/own-names.ts";
 import { WITH_PARAMETER } from "../features/summary.ts";
 import {
   PLATFORM_FOUNDATION_MODULES,
@@ -347,6 +346,5 @@ export function clusterCode(
 export function clusterBoot(_node: number, given: Parameters): Mfa {
   // Boot arguments are hashed, and a run must not depend on how its features are listed.
   const { [WITH_PARAMETER]: _features, ...parameters } = given;
-  const hashed = restoreOwnParameters(withoutData(parameters));
-  return ["root", "start", [PLATFORM_ROOT, hashed as Term]];
+  return ["root", "start", [PLATFORM_ROOT, withoutData(parameters) as Term]];
 }

@@ -28,6 +28,7 @@ import {
   FOUNDATION_CHECKERS,
   MAX_LEARNING_RATE,
   MEMBERS_MAX,
+  nameScores,
   networkOf,
   OUTCOME_CHECKERS,
   PARAMETERS,
@@ -90,7 +91,7 @@ const WITHOUT_FEATURES: Scenario = {
       coordination: costsOf(readSessions(nodes)),
     };
     return {
-      ...summarizePlatform(nodes, given),
+      ...nameScores(nodes, summarizePlatform(nodes, given)),
       ...costs,
       ...(data && { data, baselines: readBaselines(nodes) }),
     };

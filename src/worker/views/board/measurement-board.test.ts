@@ -1,6 +1,7 @@
 /** The Telemetry rows of an Elixir program. */
 
 import { expect, it } from "vitest";
+import { readResults } from "#analysis/run/results.ts";
 import { figureText } from "#dashboard/pages/shared/ui/rows/readings.ts";
 import { openIexSession } from "#testing/testkit/iex-session.ts";
 import { createTelemetryView } from "../telemetry-view.ts";
@@ -53,10 +54,14 @@ it("pools all values of a second over the nodes, and holds them until the next",
   expect(linesOf("events:cart")).toEqual({ events: [null, 4, 0, 1, 1] });
 });
 
-it("keeps the released series, but does not draw them", () => {
-  const { series, subsystems } = render();
-  expect(series.telemetry_measurements.lines["store.stop.duration"].at(-1) / 1e6).toBeCloseTo(21);
-  expect(subsystems.flatMap(({ seriesIds }) => seriesIds)).not.toContain("telemetry_measurements");
+it("gives each measurement a result with the figure and the unit of its row, and no chart", () => {
+  const results = Object.fromEntries(readResults(run.world).map((one) => [one.id, one]));
+  expect(results).toMatchObject({
+    "telemetry_measurements/store.stop.duration": { unit: "ms", value: expect.closeTo(21) },
+    "telemetry_measurements/job.wait_us": { unit: "ms", value: 1.5 },
+    "telemetry_measurements/cart.items": { unit: "", value: 1 },
+  });
+  expect(render().series).not.toHaveProperty("telemetry_measurements");
 });
 
 it("gives Compare a chart with a unit for each measurement", () => {
@@ -67,7 +72,6 @@ it("gives Compare a chart with a unit for each measurement", () => {
     unit: "ms",
     lines: { mean: [null, ...Array(3).fill(expect.closeTo(21))] },
   });
-  expect(charts).not.toHaveProperty("telemetry_measurements");
 });
 
 it("is the same after a seek", () => {

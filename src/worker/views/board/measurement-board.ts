@@ -1,12 +1,13 @@
 /** The Telemetry rows of an Elixir program: one for each measurement of its `:telemetry` events, and one for each event's rate. */
 
 import { listRecent } from "#analysis/faults/fault.ts";
+import { listEventNames, listMeasurements, selectTotals } from "#analysis/run/measurements.ts";
 import type { Run } from "#analysis/run/run.ts";
 import type { Sample } from "#analysis/run/samples.ts";
 import type { Timeline } from "#analysis/timeline/timeline.ts";
 import { nodeName, SECOND_US } from "#beam/base/index.ts";
 import { sumBy } from "#beam/numeric/index.ts";
-import type { EventTotals, EventTotalsByNode, MeasurementTotals } from "#beam/world/telemetry-totals.ts";
+import type { EventTotalsByNode } from "#beam/world/telemetry-totals.ts";
 import type { Board } from "../../assigns/board.ts";
 import type { MetricSeries } from "../../assigns/views.ts";
 import type { ViewParams } from "../../live-view.ts";
@@ -18,19 +19,6 @@ import { renderRow, sampledMoments } from "./read-rows.ts";
 const OPENING_ROWS_MAX = 12;
 const MARKS_MAX = 100;
 const RATE_PREFIX = "events:";
-
-/** By the end of a measurement's full name: its unit, and how many of its values make one. */
-const UNITS: readonly (readonly [name: RegExp, unit: string, divisor: number])[] = [
-  [/[._]per_[a-z]+$/, "", 1],
-  [/[._](ns|nanoseconds?)$/, "ms", 1e6],
-  [/[._](us|usec|microseconds?)$/, "ms", 1e3],
-  [/[._](ms|msec|milliseconds?)$/, "ms", 1],
-  [/(_s|_sec|[._]seconds)$/, "s", 1],
-  [/[._](bytes(_\w+)?|byte_size|memory)$|^vm\.memory\./, "B", 1],
-  [/[._](percent|percentage|pct)$/, "%", 1],
-];
-/** By convention, these are in native time units. */
-const NATIVE_TIME = /[._](duration|latency|elapsed|time)$/;
 
 /** Undefined until the program has executed an event. */
 export function measurementBoard(
@@ -68,14 +56,13 @@ export function measurementBoard(
   };
 }
 
-/** Replaces the released chart of all measurements, which has no unit, with one chart for each. */
+/** Adds a chart for each measurement. */
 export function withMeasurementSeries(
   { world, samples }: Run,
   series: Readonly<Record<string, MetricSeries>>,
 ): Readonly<Record<string, MetricSeries>> {
   const eventTotals = world.scenario.eventTotals?.(world);
   if (eventTotals === undefined) return series;
-  const { telemetry_measurements: _replaced, ...others } = series;
   const measurements = rowSpecs(eventTotals, undefined).filter(({ id }) => !id.startsWith(RATE_PREFIX));
   const charts = measurements.slice(0, OPENING_ROWS_MAX).map(({ id, title, unit, read }) => {
     const mean = shownSamples(samples).map(
@@ -83,18 +70,7 @@ export function withMeasurementSeries(
     );
     return [id, { id, title, unit, lines: { mean } }] as const;
   });
-  return { ...Object.fromEntries(charts), ...others };
-}
-
-/** Of one node, or of all. */
-function totalsOf(
-  { eventTotals = [] }: Pick<Sample, "eventTotals">,
-  event: string,
-  node?: number,
-): readonly EventTotals[] {
-  return eventTotals.flatMap((all, index) =>
-    (node ?? index) === index ? all.filter((one) => one.event === event) : [],
-  );
+  return { ...Object.fromEntries(charts), ...series };
 }
 
 function rowSpecs(eventTotals: EventTotalsByNode, lastSample: Sample | undefined): readonly RowSpec[] {
@@ -109,23 +85,15 @@ function rowSpecs(eventTotals: EventTotalsByNode, lastSample: Sample | undefined
         ),
     }),
   });
-  const events = [...new Set(eventTotals.flat().map(({ event }) => event))];
-  const measurements = events.flatMap((event) => {
-    const read = (sample: Pick<Sample, "eventTotals">, node?: number): readonly MeasurementTotals[] =>
-      totalsOf(sample, event, node).flatMap((one) => one.measurements);
-    return [...new Set(read({ eventTotals }).map(({ key }) => key))].map((key): RowSpec => {
-      const [title, isOwn] = [`${event}.${key}`, (one: MeasurementTotals): boolean => one.key === key];
-      const [unit, divisor] = unitOf(title, read({ eventTotals }).filter(isOwn));
-      const reading = readers((moment, node) => newestFigures(read(moment, node).filter(isOwn), divisor));
-      return { id: idOf(title), title, hint: "", unit, ...reading };
-    });
+  const measurements = listMeasurements(eventTotals).map(({ name, unit, read }): RowSpec => {
+    return { id: idOf(name), title: name, hint: "", unit, ...readers(read) };
   });
-  const rates = events.map((event): RowSpec => {
+  const rates = listEventNames(eventTotals).map((event): RowSpec => {
     const reading = readers((moment, node) => {
       // A rate needs a whole second, so the present has that of the last one.
       const whole = lastSample && moment.atUs > lastSample.atUs ? { ...moment, ...lastSample } : moment;
       return {
-        events: growthOf(whole, (sample) => sumBy(totalsOf(sample, event, node), ({ count }) => count)),
+        events: growthOf(whole, (sample) => sumBy(selectTotals(sample, event, node), ({ count }) => count)),
       };
     });
     return {
@@ -141,23 +109,3 @@ function rowSpecs(eventTotals: EventTotalsByNode, lastSample: Sample | undefined
 
 /** A link separates ids with commas. */
 const idOf = (name: string): string => name.replaceAll(",", "%2C");
-
-function unitOf(
-  name: string,
-  totals: readonly MeasurementTotals[],
-): readonly [unit: string, divisor: number] {
-  // A made-up or averaged time is no multiple of the clock's tick, but its size shows the unit.
-  const isNative = totals.every(({ mayBeNative }) => mayBeNative) || totals.some(({ peak }) => peak >= 1e6);
-  if (NATIVE_TIME.test(name) && isNative) return ["ms", 1e6];
-  const [, unit = "", divisor = 1] = UNITS.find(([pattern]) => pattern.test(name)) ?? [];
-  return [unit, divisor];
-}
-
-/** Over all values of the newest second that had any, on whichever nodes. */
-function newestFigures(totals: readonly MeasurementTotals[], divisor: number): RowReading {
-  const newest = Math.max(...totals.map(({ second }) => second));
-  const own = totals.filter(({ second }) => second === newest);
-  if (own.length === 0) return {};
-  const mean = sumBy(own, ({ sum }) => sum) / sumBy(own, ({ count }) => count);
-  return { mean: mean / divisor, max: Math.max(...own.map(({ max }) => max)) / divisor };
-}
