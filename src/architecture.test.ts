@@ -156,7 +156,7 @@ const architecture: Architecture = {
     // The phones of a live class load it too, so it imports nothing.
     questions: layer("course/questions/model/", []),
     "course model": {
-      ...layer("course/chapters/model/", [...models, "questions", "elixir files"]),
+      ...layer("course/(chapters|migrations)/model/", [...models, "questions", "elixir files"]),
       npm: ["entities", "fflate", "katex", "marked"],
     },
     "course testkit": layer("course/chapters/testkit/", [], []),

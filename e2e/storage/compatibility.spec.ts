@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { expect, type Page } from "playwright/test";
 import { migratePageId } from "../../src/analysis/retired-pages.ts";
 import { withProcessNames } from "../../src/cli/compatibility/testkit/fields.ts";
-import { FORMER_LESSONS } from "../../src/course/chapters/model/former-lessons.ts";
+import { FORMER_LESSONS } from "../../src/course/migrations/model/former-lessons.ts";
 import { type Item, itemOf } from "../../src/dashboard/state/saved/items.ts";
 import { chooseFromMenu, openCodeEditor, openQuiz, openTool } from "../helpers/menus.ts";
 import { inPage, openPage, waitForRun } from "../helpers/page.ts";

@@ -11,7 +11,7 @@ import { PLATFORM_FEATURES } from "#catalog/generated/features.ts";
 import { LABS } from "#catalog/labs.ts";
 import { findScenario, SCENARIOS } from "#catalog/scenarios.ts";
 import { SEEDED_BUGS } from "#catalog/seeded-bugs.ts";
-import { FORMER_LESSONS } from "#course/chapters/model/former-lessons.ts";
+import { FORMER_LESSONS } from "#course/migrations/model/former-lessons.ts";
 import { VERBS } from "#dashboard/state/input-codec.ts";
 import { PAGE_IDS } from "#dashboard/state/navigation/index.ts";
 import { type Address, parseAddress } from "#dashboard/state/url-state.ts";

@@ -1,10 +1,10 @@
 // What users stored about the lessons of release 0.7.0 leads to the course's sections.
 import { expect, test } from "vitest";
 import { CHAPTERS } from "#catalog/chapters.ts";
+import { FORMER_LESSONS } from "../migrations/model/former-lessons.ts";
 import { gradeAnswer } from "../questions/model/grade.ts";
 import { readGuess, writeGuess } from "../questions/model/guess.ts";
 import { blocksOf } from "./model/contents.ts";
-import { FORMER_LESSONS } from "./model/former-lessons.ts";
 import { NOT_BEGUN, standingIn } from "./model/progress.ts";
 import { BUILT_IN, chapterOf } from "./testkit/chapters.ts";
 

@@ -1,6 +1,6 @@
 /** The course as a link: `#/course`, `#/course/CHAPTER` and `#/course/CHAPTER/SECTION`. */
 
-import { type LessonLink, writeLessonLink } from "./lesson-link.ts";
+import { type LessonLink, writeLessonLink } from "./migrations/lesson-link.ts";
 
 export interface CoursePlace {
   readonly chapter?: string | undefined;

@@ -1,8 +1,8 @@
 // Links mean the same after mail and chat programs have handled them, and say so when they were cut off or are too large.
 import { describe, expect, test } from "vitest";
 import { INPUT_LIMITS } from "#beam/base/input-limits.ts";
-import { readDeck } from "#course/class/results/deck.ts";
 import { readSheet, writeSheet } from "#course/class/results/sheet.ts";
+import { readDeck } from "#course/migrations/ui/deck.ts";
 import type { TimedAction } from "./input-codec.ts";
 import { withEndCheck } from "./link-fields.ts";
 import { linkIn } from "./link-repair.ts";

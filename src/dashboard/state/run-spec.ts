@@ -1,7 +1,7 @@
 /** Converts between a URL hash and the `RunSpec` that determines a run. */
 
 import type { RunSpec } from "#worker/compare-protocol.ts";
-import { withoutLesson } from "./lesson-link.ts";
+import { withoutLesson } from "./migrations/lesson-link.ts";
 import type { RunStore } from "./run-store.ts";
 import { applyPreset, defaultAddress } from "./session-address.ts";
 import { type Address, parseAddress, writeAddress } from "./url-state.ts";

@@ -23,7 +23,7 @@ import { compareHash } from "./compare-hash.ts";
 import { WHOLE_PAGE } from "./display.ts";
 import { followViews } from "./follow-views.ts";
 import type { RefuseLink } from "./followed-link.ts";
-import { withoutLesson } from "./lesson-link.ts";
+import { withoutLesson } from "./migrations/lesson-link.ts";
 import { firstPageOf, type PageId, pagesOf } from "./navigation/index.ts";
 import { applyViewParams, type Opening, openAddress, resetLinkedParams } from "./open-address.ts";
 import { createPressMarker } from "./press-marker.ts";

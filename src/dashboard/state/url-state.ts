@@ -33,10 +33,10 @@ import {
 } from "./display.ts";
 import { parseInputs, type TimedAction, writeInputs } from "./input-codec.ts";
 import { BEHIND_SCREEN, type LabPlace, parseLabPlace, writeLabPlace } from "./lab-place.ts";
-import { LESSON_KEYS, parseLessonLink } from "./lesson-link.ts";
 import { readLinkFields } from "./link-fields.ts";
 import { writeLinkFiles } from "./link-files.ts";
 import { guardEnd, splitLink } from "./link-repair.ts";
+import { LESSON_KEYS, parseLessonLink } from "./migrations/lesson-link.ts";
 import { PAGE_IDS, type PageId } from "./navigation/index.ts";
 import { packInputs, unpackInputs } from "./packed-inputs.ts";
 import { decode, readParameters, readSettings, writeSetting } from "./settings-codec.ts";

@@ -2,12 +2,12 @@
 
 import type { Variation } from "#analysis/variants/variation.ts";
 import { isReference } from "#beam/world/attachments.ts";
-import type { InputRecord } from "#beam/world/input.ts";
 import type { RunSpec } from "#worker/compare-protocol.ts";
 import { loadCompare } from "#worker/load-compare.ts";
 import { type CompareState, compareStore } from "./compare-store.ts";
 import { type Comparison, createComparison } from "./comparison.ts";
 import { runStore, uiStore } from "./hooks.ts";
+import { migrateVariation } from "./migrations/saved-work.ts";
 import { hashOfSpec, specOfHash } from "./run-spec.ts";
 import type { Item } from "./saved/items.ts";
 import { followChosen, identifyRun, type RunIdentity } from "./saved/measurements.ts";
@@ -62,16 +62,6 @@ interface SavedComparison {
 }
 
 const KEY = "comparison";
-
-/** Up to 0.7.0, a left-out action was stored as its place among the run's inputs. */
-export function migrateVariation(
-  stored: Variation | { readonly kind: "without_input"; readonly index: number },
-  inputs: readonly InputRecord[],
-): Variation | undefined {
-  if (!("index" in stored)) return stored;
-  const input = inputs[stored.index];
-  return input && { kind: "without_input", input };
-}
 
 function keepComparison(session: Session, comparison: Comparison): void {
   // An embedded page has no list to delete it from.

@@ -20,6 +20,7 @@ const FACTS: Facts = {
   results: [
     { id: "calls/wait", title: "Wait", unit: "ms", kind: "mean", value: 1_500 },
     { id: "failed/is told", title: "Failed", unit: "%", kind: "final", value: 0.2 },
+    { id: "telemetry_measurements/cart.items", title: "cart.items", unit: "", kind: "final", value: 4 },
     { id: "price/price", title: "Price", unit: "", kind: "final", value: null },
   ],
   invariants: ["one_leader", "durable"],
@@ -39,6 +40,7 @@ test.each([
     ["524 ms", "23 ms", "about 400", "more than 523", "at most 500"],
   ],
   ["outcome: leads * # of # votes", ["13 of 15", "thirteen of fifteen"], ["3 of 15", "15 of 13", "13 of 1"]],
+  ["chart: telemetry_measurements/cart.items", ["4"], ["5"]],
   ["shows: # waiting", ["1,200", "1200"], ["200", "1"]],
   ["shows: # failed", ["1,379", "1379", "1\u00a0379", "1 379", "more than 1000"], ["379", "at most 500"]],
   ["shows: failed of #", ["2,000,000", "2 000 000"], ["2"]],

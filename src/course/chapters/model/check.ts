@@ -2,6 +2,7 @@
 
 import { err, ok, type Result } from "#beam/base/index.ts";
 import { parseTime } from "#beam/world/faults/quantities.ts";
+import { migrateCheck } from "../../migrations/model/migrate-checks.ts";
 
 const KINDS = ["outcome", "shows", "story", "count", "chart", "result", "invariants"] as const;
 
@@ -117,7 +118,8 @@ function statedIn(words: string): readonly Stated[] {
  * @format Chapter
  */
 export function readCheck(given: string, words: string): Result<Check> {
-  const [, time, not, name, text] = /^(?:at ([^:]+?), *)?(not )?(\w+): *(\S.*)$/s.exec(given.trim()) ?? [];
+  const [, time, not, name, text] =
+    /^(?:at ([^:]+?), *)?(not )?(\w+): *(\S.*)$/s.exec(migrateCheck(given.trim())) ?? [];
   const kind = KINDS.find((known) => known === name);
   if (kind === undefined || text === undefined)
     return err(`“${given}” is not a check: write one of ${KINDS.join(", ")}, then a colon and a text`);

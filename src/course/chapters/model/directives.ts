@@ -2,6 +2,11 @@
 
 import { migratePageId } from "#analysis/retired-pages.ts";
 import { editDistance, nearestName } from "#beam/base/index.ts";
+import {
+  migrateLessonCard,
+  migrateLessonCode,
+  migrateLessonQuestion,
+} from "../../migrations/model/migrate-lessons.ts";
 import type { Question } from "../../questions/model/question.ts";
 import type { Block, Claim, FigureBlock, FigureCode, LabBlock, Program, Report } from "./chapter.ts";
 import { readCheck } from "./check.ts";
@@ -9,7 +14,6 @@ import { type Field, type Fields, parametersOf, readFields } from "./fields.ts";
 import { CODE_ENDING, CODE_SCENARIO, hasAgents, PLAY_LABEL } from "./figure-code.ts";
 import { GOAL_KEYS, withGoal } from "./goal.ts";
 import { isRelative } from "./hosted-files.ts";
-import { migrateLessonCard, migrateLessonCode, migrateLessonQuestion } from "./migrate-lessons.ts";
 import { listingOf, readInline, wordsOf } from "./prose.ts";
 
 export interface Fence {

@@ -2,9 +2,9 @@
 
 import { CHAPTER_ENDING } from "#analysis/chapter-file.ts";
 import { err, nearestName, normaliseText, ok, type Result } from "#beam/base/index.ts";
+import { withoutCommentDependents } from "../../migrations/model/comment-dependents.ts";
 import { detachCode } from "./attached-code.ts";
 import type { Block, Chapter, Footnote, Heading, Report, Section, Warning } from "./chapter.ts";
-import { withoutCommentDependents } from "./comment-dependents.ts";
 import { mayHaveComments, withoutComments } from "./comments.ts";
 import { blocksOf, claimsOf, figuresOf, partsOf, withNested } from "./contents.ts";
 import { createCover, listPages, type PlacedBlock } from "./deck-pages.ts";

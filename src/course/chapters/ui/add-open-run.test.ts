@@ -5,7 +5,7 @@ import { addOpenRun } from "./add-open-run.ts";
 import { addToMyChapter } from "./my-chapter.ts";
 
 vi.mock("./my-chapter.ts", () => ({ addToMyChapter: vi.fn() }));
-vi.mock("./migrate-talks.ts", () => ({ migrateStoredTalk: vi.fn() }));
+vi.mock("../../migrations/ui/migrate-talks.ts", () => ({ migrateStoredTalk: vi.fn() }));
 vi.mock("#dashboard/tools/share/copy-link.ts", () => ({ linkWithFiles: async (_, hash) => ({ hash }) }));
 
 test.each([

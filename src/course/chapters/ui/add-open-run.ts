@@ -10,7 +10,7 @@ import { CATALOG_IDS, resolveLink } from "#dashboard/state/session-address.ts";
 import { addNotice } from "#dashboard/state/ui-store.ts";
 import { writeAddress } from "#dashboard/state/url-state.ts";
 import { linkWithFiles } from "#dashboard/tools/share/copy-link.ts";
-import { migrateStoredTalk } from "./migrate-talks.ts";
+import { migrateStoredTalk } from "../../migrations/ui/migrate-talks.ts";
 import { addToMyChapter } from "./my-chapter.ts";
 
 /** The figure has what Copy link would share and the page's settings, but no quiz and no locks. */

@@ -4,9 +4,9 @@ import { type ReactNode, useEffect } from "react";
 import { useStore } from "zustand";
 import { Button } from "#dashboard/parts/widgets/button.tsx";
 import { openCourse } from "#dashboard/state/open-course.ts";
+import { migrateStoredTalk } from "../../migrations/ui/migrate-talks.ts";
 import { assembleCourse } from "./chapter-library.ts";
 import { useChapters } from "./course-chapters.ts";
-import { migrateStoredTalk } from "./migrate-talks.ts";
 import { chooseTarget, targetStore } from "./my-chapter.ts";
 
 export function ChapterChoice(): ReactNode {

@@ -18,16 +18,11 @@ import {
 } from "../model/own-course.ts";
 import { writePublicText } from "../model/public-text.ts";
 import { dismissChapterNotice } from "./chapter-notice.ts";
+import { findNextPosition, type StoredChapter } from "./chapter-records.ts";
 import { type CourseChapter, chaptersStore, SITE_FOLDER, STORAGE_KEYS } from "./course-chapters.ts";
 import { followRepublishing } from "./published-course.ts";
 import { hasSiteCopy, refreshSiteFiles, siteFile } from "./site-course.ts";
-import {
-  findNextPosition,
-  listStoredChapters,
-  removeStoredChapter,
-  type StoredChapter,
-  storeChapter,
-} from "./stored-chapters.ts";
+import { listStoredChapters, removeStoredChapter, storeChapter } from "./stored-chapters.ts";
 
 /** How long a cached course waits for the site, so that a reader on a good network never sees it change. */
 const REFRESH_WAIT_MS = 500;

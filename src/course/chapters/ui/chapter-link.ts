@@ -6,6 +6,7 @@ import { fromBase64Url, toBase64Url } from "#dashboard/state/base64url.ts";
 import { type CoursePlace, staticAddressOf, writeCoursePlace } from "#dashboard/state/course-place.ts";
 import { uiStore } from "#dashboard/state/hooks.ts";
 import { fieldsOf, isText } from "#dashboard/state/storage/stored-record.ts";
+import { migrateSlides } from "../../migrations/ui/migrate-slides.ts";
 import { withoutHiddenCode } from "../model/attached-code.ts";
 import { readChapterView, writeEmbedSection } from "../model/chapter-views.ts";
 import { entryOf } from "../model/contents.ts";
@@ -13,7 +14,6 @@ import { readOwnChapter } from "../model/own-course.ts";
 import { writePublicText } from "../model/public-text.ts";
 import { type CourseChapter, chaptersStore, findChapter } from "./course-chapters.ts";
 import { siteFile } from "./site-course.ts";
-import { migrateSlides } from "./slides/migrate-slides.ts";
 
 export function isChapterFile(json: unknown): json is ChapterFile {
   const { file, text, id } = fieldsOf(json);

@@ -16,8 +16,9 @@ import { toggleTeach } from "#dashboard/state/ui-store.ts";
 import { reportLinkRefusal, useLinkRefusal } from "#dashboard/state/use-link-refusal.ts";
 import { usePausedRun } from "#dashboard/state/use-paused-run.ts";
 import { releaseWorker } from "#worker/program/program-client.ts";
+import { findLesson } from "../../migrations/model/migrate-lessons.ts";
+import { migrateLinkedTalk, migrateStoredTalk } from "../../migrations/ui/migrate-talks.ts";
 import { readChapterView, writeSlideSection } from "../model/chapter-views.ts";
-import { findLesson } from "../model/migrate-lessons.ts";
 import { draftsStore } from "./chapter-drafts.ts";
 import { ChapterEditor } from "./chapter-editor.tsx";
 import { loadCourse } from "./chapter-library.ts";
@@ -34,7 +35,6 @@ import {
 } from "./course-chapters.ts";
 import { CourseHome } from "./course-home.tsx";
 import { withMaths } from "./maths-view.tsx";
-import { migrateLinkedTalk, migrateStoredTalk } from "./migrate-talks.ts";
 import { takeOverStaticPage } from "./static-page.ts";
 import "./course.css";
 import "./chapter.css";

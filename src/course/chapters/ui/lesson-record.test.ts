@@ -1,6 +1,6 @@
 // Loading a progress file loses nothing that this browser or the file has.
 import { expect, test } from "vitest";
-import { mergeLessons, salvageLessons } from "./lesson-record.ts";
+import { mergeLessons, salvageLessons } from "../../migrations/ui/lesson-record.ts";
 
 const score = (right: number) => ({ right, of: 3 });
 const loaded = {

@@ -3,8 +3,8 @@
 import { err, ok, type Result } from "#beam/base/index.ts";
 import { contentHashOf, referencesIn } from "#beam/world/attachments.ts";
 import type { FigureOptions } from "#dashboard/parts/figures/spec.ts";
-import { withoutLesson } from "#dashboard/state/lesson-link.ts";
 import { readLinkFile } from "#dashboard/state/link-files.ts";
+import { withoutLesson } from "#dashboard/state/migrations/lesson-link.ts";
 import { CATALOG_IDS, resolveLink } from "#dashboard/state/session-address.ts";
 import type { Address } from "#dashboard/state/url-state.ts";
 import { hashText } from "#worker/attachments/reference.ts";

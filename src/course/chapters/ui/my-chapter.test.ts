@@ -10,6 +10,7 @@ import { retryUnsaved, unsavedStore } from "#dashboard/state/storage/stored-text
 import { writeAddress } from "#dashboard/state/url-state.ts";
 import { codeIn } from "#worker/user-code.ts";
 import { benchStore } from "../../class/ui/teach/bench-store.ts";
+import { migrateLinkedTalk, migrateStoredTalk } from "../../migrations/ui/migrate-talks.ts";
 import { needsSandbox } from "../host/needs-sandbox.ts";
 import { figuresOf } from "../model/contents.ts";
 import { chapterIdOf, readOwnChapter } from "../model/own-course.ts";
@@ -20,7 +21,6 @@ import { setAddedChapter, swapAddedChapters } from "./chapter-library.ts";
 import { packChapter, unpackChapter } from "./chapter-link.ts";
 import { useStudiedChapters } from "./course-chapters.ts";
 import { figureOptions, listFigureMistakes } from "./figure-options.ts";
-import { migrateLinkedTalk, migrateStoredTalk } from "./migrate-talks.ts";
 import { addToMyChapter, chooseTarget } from "./my-chapter.ts";
 import { listStoredChapters } from "./stored-chapters.ts";
 

@@ -5,7 +5,7 @@ import { findCatalogId } from "#catalog/folders.ts";
 import { SCENARIO_OUTLINES } from "#catalog/outlines.ts";
 import { SPAN_US } from "#dashboard/parts/figures/spec.ts";
 import { uiStore } from "#dashboard/state/hooks.ts";
-import { withoutLesson } from "#dashboard/state/lesson-link.ts";
+import { withoutLesson } from "#dashboard/state/migrations/lesson-link.ts";
 import { openCourse } from "#dashboard/state/open-course.ts";
 import { randomId } from "#dashboard/state/saved/tab.ts";
 import { CATALOG_IDS, resolveLink } from "#dashboard/state/session-address.ts";

@@ -9,9 +9,9 @@ import { hasUnsavedLabWork } from "#dashboard/state/saved/lab-storage.ts";
 import { noteDeliberateSave } from "#dashboard/state/storage/persistence.ts";
 import { unsavedStore } from "#dashboard/state/storage/stored-text.ts";
 import { addNotice } from "#dashboard/state/ui-store.ts";
+import { lessonStore } from "../../migrations/ui/lesson-record.ts";
 import { NOT_BEGUN } from "../model/progress.ts";
 import { courseStore, keepChapters } from "./chapter-progress.ts";
-import { lessonStore } from "./lesson-record.ts";
 import { type Merged, mergeRecord, writeRecord } from "./progress-record.ts";
 
 /**

@@ -14,9 +14,9 @@ import {
   recordOf,
 } from "#dashboard/state/saved/lab-storage.ts";
 import { SpareDrafts } from "../../labs/ui/solution-editor.tsx";
+import { lessonStore, salvageLessons } from "../../migrations/ui/lesson-record.ts";
 import { NOT_BEGUN, standingIn } from "../model/progress.ts";
 import { changeChapter, courseStore, keepChapters, mark } from "./chapter-progress.ts";
-import { lessonStore, salvageLessons } from "./lesson-record.ts";
 import { loadProgress } from "./progress-actions.tsx";
 import { writeRecord } from "./progress-record.ts";
 

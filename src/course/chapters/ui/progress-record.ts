@@ -20,9 +20,9 @@ import {
   recordOf,
 } from "#dashboard/state/saved/lab-storage.ts";
 import { fieldsOf } from "#dashboard/state/storage/stored-record.ts";
+import { lessonStore, mergeLessons, salvageLessons } from "../../migrations/ui/lesson-record.ts";
 import { mergeChapter } from "../model/progress.ts";
 import { courseStore, keepChapters, progressIn } from "./chapter-progress.ts";
-import { lessonStore, mergeLessons, salvageLessons } from "./lesson-record.ts";
 
 const FORMAT = "mabeam-progress";
 const VERSION = 1;

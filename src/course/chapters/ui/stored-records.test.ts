@@ -10,7 +10,7 @@ async function visit(storage: Readonly<Record<string, string>>) {
   vi.resetModules();
   const modules = {
     ...(await import("./chapter-progress.ts")),
-    ...(await import("./lesson-record.ts")),
+    ...(await import("../../migrations/ui/lesson-record.ts")),
     ...(await import("../../class/ui/teach/class-work.ts")),
     ...(await import("../../class/ui/teach/bench-store.ts")),
     ...(await import("../../class/ui/live/class-history.ts")),

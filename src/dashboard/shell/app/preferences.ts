@@ -5,8 +5,9 @@
  */
 
 import { LEVELS } from "#analysis/narration/level.ts";
+import { withEnglishLevel } from "../../state/migrations/local-storage.ts";
 import { changedFields } from "../../state/storage/shared-store.ts";
-import { fieldsOf, isText, storedRecord } from "../../state/storage/stored-record.ts";
+import { fieldsOf, storedRecord } from "../../state/storage/stored-record.ts";
 import { INITIAL_UI, INSPECTOR_WIDTH, themeOf, type UiState, type UiStore } from "../../state/ui-store.ts";
 
 const DARK = "(prefers-color-scheme: dark)";
@@ -25,12 +26,6 @@ const record = storedRecord<Preferences>(
   }),
   withEnglishLevel,
 );
-
-/** Releases up to 0.7.0 also had the levels `novice_de` and `operator_de`. */
-function withEnglishLevel(json: unknown): unknown {
-  const { level } = fieldsOf(json);
-  return isText(level) ? { ...fieldsOf(json), level: level.replace(/_de$/, "") } : json;
-}
 
 export function followPreferences(uiStore: UiStore): void {
   const dark = window.matchMedia(DARK);

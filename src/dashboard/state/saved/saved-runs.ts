@@ -8,14 +8,13 @@
  */
 
 import { counted } from "#analysis/figures/numbers.ts";
-import { ENGINE_VERSION } from "#beam/world/engine.ts";
-import { migrateInputs } from "#beam/world/migration.ts";
 import type { RunAssigns, TimelineAssigns } from "#worker/assigns/views.ts";
 import { removeFilesOnLeaving } from "#worker/checkpoint-cache/slots.ts";
 import { branchesOf } from "#worker/known-branches.ts";
 import type { BranchesRequest, BranchPlan, InputRecord } from "#worker/protocol.ts";
 import { runStore, uiStore } from "../hooks.ts";
 import { filesNotInLink } from "../link-files.ts";
+import { migrateBranches } from "../migrations/saved-work.ts";
 import type { RunState } from "../run-store.ts";
 import type { Session } from "../session.ts";
 import { addNotice } from "../ui-store.ts";
@@ -135,19 +134,6 @@ export async function restoreRun(id: string, address: Address): Promise<Restored
   if (place === undefined) return undefined;
   saved.set(id, { link: data.link, structure: structureOf(data.branches) });
   return { id, ...place };
-}
-
-/** Another engine version takes other steps to the same time, so a fork by its count would move and could lose inputs. */
-function migrateBranches({ link, branches }: RunData, address: Address): BranchesRequest {
-  const engine = /[?&]v=(\w+)/.exec(link)?.[1] ?? "";
-  if (engine === ENGINE_VERSION) return branches;
-  const plans = branches.plans.map((plan) => ({
-    ...plan,
-    inputs: migrateInputs({ ...address, engine }, plan.inputs),
-    fork: { nowUs: plan.fork.nowUs },
-    left: { nowUs: plan.left.nowUs },
-  }));
-  return { ...branches, plans };
 }
 
 /**

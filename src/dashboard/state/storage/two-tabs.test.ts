@@ -98,7 +98,7 @@ test("a student's answers to one sheet add up", async () => {
 });
 
 test("lessons keep both tabs' scores and guesses", async () => {
-  const { a, b, open } = await twoTabs(() => import("#course/chapters/ui/lesson-record.ts"));
+  const { a, b, open } = await twoTabs(() => import("#course/migrations/ui/lesson-record.ts"));
   const [score, guess] = [{ right: 1, of: 2 }, { q: "1" }];
   b.lessonStore.setState({ taken: { b: score }, guesses: { b: guess } });
   a.lessonStore.setState({ taken: { a: score }, guesses: { a: guess } });

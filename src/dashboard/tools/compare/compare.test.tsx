@@ -11,9 +11,9 @@ import { withGhost } from "../../parts/charts/ghost.ts";
 import { SeriesChart } from "../../parts/charts/series-chart.tsx";
 import { compareStore, NO_COMPARISON } from "../../state/compare-store.ts";
 import { runStore } from "../../state/hooks.ts";
+import { migrateVariation } from "../../state/migrations/saved-work.ts";
 import { EMPTY_RUN } from "../../state/run-store.ts";
 import { SessionProvider } from "../../state/session-context.tsx";
-import { migrateVariation } from "../../state/use-comparison.ts";
 import { choiceGroups, otherBranches, suggestedValue, variationOf, wordsFor } from "./compare-form.tsx";
 import { ComparePanel, changeText, DifferenceTable, DivergenceNote, relativeText } from "./compare-panel.tsx";
 

@@ -11,6 +11,7 @@ import { attachmentOf } from "#worker/attachments/reference.ts";
 import type { InputRecord } from "#worker/protocol.ts";
 import type { UserCode } from "#worker/user-code.ts";
 import { uiStore } from "../../state/hooks.ts";
+import { upgradeLastRun } from "../../state/migrations/local-storage.ts";
 import { recall, remember as rememberInTab } from "../../state/saved/tab.ts";
 import { fieldsOf, isText, type StoredRecord, storedRecord } from "../../state/storage/stored-record.ts";
 import { readText, writeText } from "../../state/storage/stored-text.ts";
@@ -21,13 +22,7 @@ import { countOlderInputs, draftOfSession } from "../editor/session-code.ts";
 import { withEditsOf } from "../notebook/cell-entries.ts";
 import { NOTEBOOK_ENDING } from "../notebook/notebook-file.ts";
 import { FIRST_EXAMPLE } from "./examples.ts";
-import {
-  entryTextsOf,
-  type RecordedInput,
-  readInputs,
-  startsWith,
-  upgradeLastRun,
-} from "./recorded-inputs.ts";
+import { entryTextsOf, type RecordedInput, readInputs, startsWith } from "./recorded-inputs.ts";
 
 export interface PlaygroundCode extends UserCode {
   /** Console entries, which run in order once the code has loaded. */

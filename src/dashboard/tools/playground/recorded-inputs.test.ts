@@ -2,8 +2,9 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import type { InputRecord } from "#worker/protocol.ts";
+import { upgradeLastRun } from "../../state/migrations/local-storage.ts";
 import { fieldsOf } from "../../state/storage/stored-record.ts";
-import { areQueuedAtStart, readInputs, recordOf, repeatLabel, upgradeLastRun } from "./recorded-inputs.ts";
+import { areQueuedAtStart, readInputs, recordOf, repeatLabel } from "./recorded-inputs.ts";
 
 const entry = (atUs: number, text: string, target = "n1"): InputRecord => ({
   atUs,

@@ -37,38 +37,6 @@ function isInput(json: unknown): json is RecordedInput {
 /** Parses stored inputs, and leaves out damaged ones. */
 export const readInputs = (json: unknown): readonly RecordedInput[] => validItems(json, isInput);
 
-/** Release 0.5.0 stored an entry as plain text, and a kill with `untilNextUs` and `isMissed`. */
-const isOldStep = (item: unknown): boolean =>
-  isText(item) || ["untilNextUs", "isMissed"].some((name) => name in fieldsOf(item));
-
-/** Converts a file's last run from the format of 0.5.0. Any other record, and any damaged item, stays as it is. */
-export function upgradeLastRun(json: unknown): unknown {
-  const { entries, earlier } = fieldsOf(json);
-  if (!Array.isArray(entries) || !Array.isArray(earlier) || ![...entries, ...earlier].some(isOldStep))
-    return json;
-  return {
-    ...fieldsOf(json),
-    entries: upgradeSteps(entries),
-    // That release offered the earlier steps on top of the run's own.
-    earlier: earlier.length === 0 ? [] : upgradeSteps([...entries, ...earlier]),
-  };
-}
-
-function upgradeSteps(steps: readonly unknown[]): readonly unknown[] {
-  let nextUs = 1;
-  return steps.map((step) => {
-    if (isText(step)) return { atUs: nextUs++, action: { kind: "console", target: FIRST_NODE, text: step } };
-    if (!isInput(step)) return step;
-    const { untilNextUs, isMissed, ...kill } = fieldsOf(step);
-    nextUs = step.atUs + (typeof untilNextUs === "number" ? untilNextUs : 1);
-    return {
-      unanswered: 0,
-      ...kill,
-      ...(isMissed === true && { whyMissed: "this run has no such process" }),
-    };
-  });
-}
-
 /**
  * Returns a run's inputs with their contexts (see `InputContext`). `before` is the previous record. It supplies the contexts of
  * inputs that a rewound run has not reached yet, and the inputs that could not be repeated, which the run itself lacks.

@@ -1,6 +1,7 @@
 // Decks in the forms of other tools. In them, NOTE marks the speaker's notes, and PRIVATE all else that the tool hides.
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
+import { migrateSlides } from "../../../migrations/ui/migrate-slides.ts";
 import { partsIn, passagesOf, withNested } from "../../model/contents.ts";
 import { appendFigure } from "../../model/edit-chapter.ts";
 import { readOwnChapter } from "../../model/own-course.ts";
@@ -8,7 +9,6 @@ import { wordsOf } from "../../model/prose.ts";
 import { publicText } from "../../model/public-text.ts";
 import { readSpeakerNotes } from "../../model/speaker-notes.ts";
 import { cutSlides } from "./cut-slides.ts";
-import { migrateSlides } from "./migrate-slides.ts";
 
 const open = (file) => readFileSync(new URL(`../../testkit/decks/${file}`, import.meta.url), "utf8");
 const publish = (text, withNotes) => publicText({ file: "a.md", text }, withNotes).value;

@@ -13,7 +13,7 @@ import { uiStore } from "#dashboard/state/hooks.ts";
 import { changedFields, createSharedStore, type Versions } from "#dashboard/state/storage/shared-store.ts";
 import { fieldsOf, isText, validItems } from "#dashboard/state/storage/stored-record.ts";
 import { addNotice } from "#dashboard/state/ui-store.ts";
-import type { Slide } from "../../results/deck.ts";
+import type { Slide } from "../../../migrations/ui/deck.ts";
 
 const TABS = ["present", "questions", "link", "answers", "live"] as const;
 export type BenchTab = (typeof TABS)[number];

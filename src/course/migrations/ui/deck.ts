@@ -5,7 +5,7 @@
  */
 
 import type { Parsed } from "#dashboard/state/input-codec.ts";
-import { readParts, readWords } from "./checked-parts.ts";
+import { readParts, readWords } from "../../class/results/checked-parts.ts";
 
 export interface Slide {
   readonly caption: string;

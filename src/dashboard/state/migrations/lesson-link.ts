@@ -3,8 +3,8 @@
  * Such a link opens the course, which knows the lesson's section and can read the guesses.
  */
 
-import { parseName, splitOnce, writeName } from "./codec-words.ts";
-import { guardEnd } from "./link-repair.ts";
+import { parseName, splitOnce, writeName } from "../codec-words.ts";
+import { guardEnd } from "../link-repair.ts";
 
 export interface LessonLink {
   readonly id: string;

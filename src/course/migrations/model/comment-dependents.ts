@@ -5,9 +5,9 @@
  * Invariant: the text keeps its lines.
  */
 
-import type { Report } from "./chapter.ts";
-import { splitHeader } from "./header.ts";
-import { blockTokensOf } from "./markdown.ts";
+import type { Report } from "../../chapters/model/chapter.ts";
+import { splitHeader } from "../../chapters/model/header.ts";
+import { blockTokensOf } from "../../chapters/model/markdown.ts";
 
 const FIGURE_FENCE = /^ {0,3}(?:`{3,}|~{3,}) *figure +(\S+)/gm;
 const FIGURE_LINK =

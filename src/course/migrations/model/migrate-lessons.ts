@@ -1,7 +1,7 @@
 /** Turns what a stored chapter or link says about a lesson into today's blocks and places. */
 
 import { nearestName } from "#beam/base/index.ts";
-import type { Block, Inline, MistakeBlock, PredictionBlock, Program } from "./chapter.ts";
+import type { Block, Inline, MistakeBlock, PredictionBlock, Program } from "../../chapters/model/chapter.ts";
 import { FORMER_LESSONS, type FormerLesson } from "./former-lessons.ts";
 
 export function findLesson(id: string): FormerLesson | undefined {

@@ -1,8 +1,8 @@
 /** Keeps the slides of a chapter that version 0.8.0 or an earlier one stored or put into a link, and so their addresses. */
 
 import type { ChapterFile } from "#analysis/chapter-file.ts";
-import { readOwnChapter } from "../../model/own-course.ts";
-import { cutSlides } from "./cut-slides.ts";
+import { readOwnChapter } from "../../chapters/model/own-course.ts";
+import { cutSlides } from "../../chapters/ui/slides/cut-slides.ts";
 
 function describeSlides(source: ChapterFile): string {
   const chapter = readOwnChapter(source);
