@@ -99,7 +99,7 @@ export default defineConfig(({ isSsrBuild, mode }) => ({
     },
   },
   build: {
-    target: "es2022",
+    target: "es2025",
     manifest: true,
     // Sizes are limited by the budgets instead (tools/build/bundle-budget.mjs).
     chunkSizeWarningLimit: Number.POSITIVE_INFINITY,

@@ -302,8 +302,10 @@ freshTest(
     await expect(page.locator(".lab-cause")).toContainText("endless loop");
 
     // The browser would allow these, but `mabeam lab check` must give the same score.
-    await check(page, withLine("structuredClone([1]).values().reduce((a) => a);"));
-    await expect(page.locator(".lab-cause")).toContainText(/reduce is not a function.*newer than ES2023/);
+    await check(page, withLine("new Map().getOrInsert(1, 1);"));
+    await expect(page.locator(".lab-cause")).toContainText(
+      /getOrInsert is not a function.*newer than ES2025/,
+    );
     await check(page, withLine('btoa("a");'));
     await expect(page.locator(".lab-cause")).toContainText("btoa is not defined");
     await check(page, withLine("Array.prototype.last = 1;"));

@@ -197,7 +197,7 @@ async function buildSandbox(rolldownOptions, minify) {
     build: {
       write: false,
       minify,
-      target: "es2022",
+      target: "es2025",
       reportCompressedSize: false,
       lib: { entry: join(root, "src/api/user-code/sandbox.worker.ts"), formats: ["cjs"] },
       rolldownOptions: {
@@ -297,7 +297,7 @@ export async function typeServiceFiles() {
   const files = Object.fromEntries(
     [...(await apiDeclarations())].map(([path, text]) => [`/api/${path}`, text]),
   );
-  const needed = new Set(["es2023"]);
+  const needed = new Set(["es2025"]);
   for (const name of needed) {
     const text = readFileSync(join(libraries, `lib.${name}.d.ts`), "utf8");
     files[`/lib/lib.${name}.d.ts`] = text;

@@ -71,7 +71,7 @@ it("publishes declarations that admit a user's own events and parameters, and th
     strict: true,
     noEmit: true,
     module: "preserve",
-    lib: ["ES2022"],
+    lib: ["ES2025"],
     types: [],
     paths,
   };

@@ -309,8 +309,8 @@ describe.each(["tarball", "git"])("installed from %s", (name) => {
       );
     const compilerOptions = {
       ...{
-        target: "ES2022",
-        lib: ["ES2022"],
+        target: "ES2025",
+        lib: ["ES2025"],
         module: "NodeNext",
         types: [],
         noEmit: true,

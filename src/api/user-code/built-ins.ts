@@ -1,17 +1,16 @@
 /**
- * Gives a realm that runs a lab the built-in objects of ES2023, so that a solution gets one score in every browser and in
+ * Gives a realm that runs a lab the built-in objects of ES2025, so that a solution gets one score in every browser and in
  * Node. Both functions change the whole realm for good.
  */
 
 const TYPED_ARRAY = Object.getPrototypeOf(Uint8Array);
-const ITERATOR_PROTOTYPE = Object.getPrototypeOf(Object.getPrototypeOf([].values()));
 
 const FUNCTION = "length name prototype";
 const COLLECTION = "constructor has delete clear entries forEach keys size values";
 const LIST = `constructor length at copyWithin entries every fill filter find findIndex findLast findLastIndex forEach
   includes indexOf join keys lastIndexOf map reduce reduceRight reverse slice some sort toLocaleString toReversed
   toSorted toString values with`;
-const VIEWED = "Int8 Uint8 Int16 Uint16 Int32 Uint32 Float32 Float64 BigInt64 BigUint64";
+const VIEWED = "Int8 Uint8 Int16 Uint16 Int32 Uint32 Float16 Float32 Float64 BigInt64 BigUint64";
 
 type Members = readonly (readonly [owner: object, names: string])[];
 
@@ -20,8 +19,8 @@ const MEMBERS: Members = [
   [
     Object,
     `${FUNCTION} assign create defineProperties defineProperty entries freeze fromEntries getOwnPropertyDescriptor
-    getOwnPropertyDescriptors getOwnPropertyNames getOwnPropertySymbols getPrototypeOf hasOwn is isExtensible isFrozen
-    isSealed keys preventExtensions seal setPrototypeOf values`,
+    getOwnPropertyDescriptors getOwnPropertyNames getOwnPropertySymbols getPrototypeOf groupBy hasOwn is isExtensible
+    isFrozen isSealed keys preventExtensions seal setPrototypeOf values`,
   ],
   [Array, `${FUNCTION} from isArray of`],
   [Array.prototype, `${LIST} concat flat flatMap pop push shift splice toSpliced unshift`],
@@ -37,23 +36,30 @@ const MEMBERS: Members = [
   [BigInt, `${FUNCTION} asIntN asUintN`],
   [
     Math,
-    `abs acos acosh asin asinh atan atan2 atanh cbrt ceil clz32 cos cosh exp expm1 floor fround hypot imul log log10
-    log1p log2 max min pow random round sign sin sinh sqrt tan tanh trunc E LN10 LN2 LOG10E LOG2E PI SQRT1_2 SQRT2`,
+    `abs acos acosh asin asinh atan atan2 atanh cbrt ceil clz32 cos cosh exp expm1 f16round floor fround hypot imul log
+    log10 log1p log2 max min pow random round sign sin sinh sqrt tan tanh trunc E LN10 LN2 LOG10E LOG2E PI SQRT1_2 SQRT2`,
   ],
   [JSON, "parse stringify"],
-  [Map, FUNCTION],
+  [Map, `${FUNCTION} groupBy`],
   [Map.prototype, `${COLLECTION} get set`],
   [Set, FUNCTION],
-  [Set.prototype, `${COLLECTION} add`],
+  [
+    Set.prototype,
+    `${COLLECTION} add difference intersection isDisjointFrom isSubsetOf isSupersetOf symmetricDifference union`,
+  ],
   [WeakMap.prototype, "constructor delete get has set"],
   [
     RegExp,
-    `${FUNCTION} input lastMatch lastParen leftContext rightContext $_ $& $+ $\` $' $1 $2 $3 $4 $5 $6 $7 $8 $9`,
+    `${FUNCTION} escape input lastMatch lastParen leftContext rightContext $_ $& $+ $\` $' $1 $2 $3 $4 $5 $6 $7 $8 $9`,
   ],
   [Error, `${FUNCTION} captureStackTrace prepareStackTrace stackTraceLimit`],
-  [ITERATOR_PROTOTYPE, ""],
+  [Iterator, `${FUNCTION} from`],
+  [Iterator.prototype, "constructor drop every filter find flatMap forEach map reduce some take toArray"],
   [TYPED_ARRAY.prototype, `${LIST} buffer byteLength byteOffset set subarray`],
-  [ArrayBuffer.prototype, "constructor byteLength maxByteLength resizable resize slice"],
+  [
+    ArrayBuffer.prototype,
+    "constructor byteLength detached maxByteLength resizable resize slice transfer transferToFixedLength",
+  ],
   [DataView.prototype, `constructor buffer byteLength byteOffset ${VIEWED.replace(/\w+/g, "get$& set$&")}`],
 ];
 
@@ -69,7 +75,7 @@ const BYTE_ARRAY_MEMBERS: Members = [
 /** The host's globals that a lab and a solution get as they are. `globals.ts` adds those that it replaces. */
 export const STANDARD_GLOBALS: readonly string[] =
   `undefined NaN Infinity Object Array Boolean Number BigInt String
-  Symbol JSON Map Set WeakMap WeakSet Proxy Reflect RegExp Error AggregateError EvalError RangeError ReferenceError
+  Symbol JSON Iterator Map Set WeakMap WeakSet Proxy Reflect RegExp Error AggregateError EvalError RangeError ReferenceError
   SyntaxError TypeError URIError ArrayBuffer DataView Uint8ClampedArray ${VIEWED.replace(/\w+/g, "$&Array")} isFinite
   isNaN parseFloat parseInt decodeURI decodeURIComponent encodeURI encodeURIComponent escape unescape TextDecoder
   TextEncoder`.split(/\s+/);
@@ -123,6 +129,8 @@ export function freezeBuiltIns(others: readonly unknown[] = []): void {
     "".matchAll(/./g),
     new Map().keys(),
     new Set().keys(),
+    [].values().take(0),
+    Iterator.from({ next: () => ({ done: true, value: undefined }) }),
   ];
   // Some engines give all errors the same accessor for `stack`.
   const samples = [...functions, ...iterators, new Error()];

@@ -15,7 +15,7 @@ export function freezeConstant(value: unknown): void {
   if (value instanceof RegExp || ArrayBuffer.isView(value)) return;
   const isCollection = value instanceof Map || value instanceof Set;
   if (isCollection)
-    for (const method of ["set", "add", "delete", "clear"])
+    for (const method of ["set", "add", "delete", "clear", "getOrInsert", "getOrInsertComputed"])
       Object.defineProperty(value, method, { value: refuseChange });
   Object.freeze(value);
   for (const part of isCollection ? value.values() : Object.values(value)) freezeConstant(part);

@@ -34,7 +34,7 @@ const NO_ASYNC =
   "simulated code cannot use async, await or import(). To wait, write a generator and use yield*";
 
 /** Why a node of the syntax tree is refused, if it is. */
-export type SyntaxRule = (node: string, text: () => string) => string | undefined;
+export type SyntaxRule = (node: string) => string | undefined;
 
 export function instrument(text: string, guard: Guard, whyRefused?: SyntaxRule): Instrumented {
   const script = stripTypes(text, guard);
@@ -54,7 +54,7 @@ export function instrument(text: string, guard: Guard, whyRefused?: SyntaxRule):
   tree.iterate({
     enter({ node }) {
       if (["async", "await", "DynamicImport"].includes(node.name)) refuse(node, NO_ASYNC);
-      const refusal = whyRefused?.(node.name, () => textOf(node));
+      const refusal = whyRefused?.(node.name);
       if (refusal !== undefined) refuse(node, refusal);
       if (node.name === "UpdateOp" && textOf(node) === "**=")
         refuse(node, "write x = x ** y instead of x **= y");

@@ -1,14 +1,14 @@
 /**
- * The language of labs and their solutions, which is the same on every host: ES2023 and one list of globals.
+ * The language of labs and their solutions, which is the same on every host: ES2025 and one list of globals.
  * `built-ins.ts` removes the newer methods; this file hides the host's other globals, and explains the errors.
  */
 
 /**
- * Labs and their TypeScript solutions are written in ES2023.
+ * Labs and their TypeScript solutions are written in ES2025.
  *
- * - Newer methods are removed, such as iterator helpers, `Set.prototype.union` and `Object.groupBy`. A file with `using`,
- *   a decorator, or a modifier or repeated group name in a regular expression does not load.
- * - The globals are those of ES2023, with [the replacements for determinism](docs/code.md#determinism), and `console`,
+ * - Newer methods are removed, such as `Map.prototype.getOrInsert` and `Math.sumPrecise`. A file with `using` or a
+ *   decorator does not load.
+ * - The globals are those of ES2025, with [the replacements for determinism](docs/code.md#determinism), and `console`,
  *   `structuredClone`, `TextEncoder` and `TextDecoder`. Any other name, such as `URL` or `Buffer`, is an error at its
  *   line. So are `eval` and `Function`.
  * - Built-in objects are frozen, and the default locale is en-US.
@@ -20,30 +20,17 @@ import { Pid, Ref } from "#beam/kernel/index.ts";
 import { STANDARD_GLOBALS } from "./built-ins.ts";
 import { unavailable } from "./globals.ts";
 
-const TOO_NEW = "newer than ES2023, the language level of labs";
+const TOO_NEW = "newer than ES2025, the language level of labs";
 
 /** Globals of some hosts. Any other unknown name is most likely misspelt, and needs no explanation. */
-const OF_SOME_HOSTS =
-  `Iterator Float16Array DisposableStack SuppressedError WebAssembly Atomics SharedArrayBuffer Buffer
+const OF_SOME_HOSTS = `DisposableStack SuppressedError WebAssembly Atomics SharedArrayBuffer Buffer
   URL URLSearchParams atob btoa AbortController Event EventTarget Blob MessageChannel clearTimeout clearInterval
   location document module`.split(/\s+/);
 
-/** Methods that `restrictBuiltIns` removes, each with a sentence that follows the engine's own error. */
-const NEWER_METHODS: readonly (readonly [names: string, advice: string])[] = [
-  [
-    "map filter reduce forEach some every find flatMap take drop toArray",
-    `On an iterator, such as the result of keys() or values(), it is ${TOO_NEW}: write [...iterator] first`,
-  ],
-  [
-    "union intersection difference symmetricDifference isSubsetOf isSupersetOf isDisjointFrom",
-    `On a Set it is ${TOO_NEW}: use [...set] with filter or every`,
-  ],
-  [
-    `groupBy getOrInsert getOrInsertComputed fromAsync escape isError sumPrecise f16round rawJSON isRawJSON fromBase64
-    toBase64 fromHex toHex transfer getFloat16 setFloat16`,
-    `The built-in method of this name is ${TOO_NEW}`,
-  ],
-];
+/** Methods that `restrictBuiltIns` removes. */
+const NEWER_METHODS =
+  `getOrInsert getOrInsertComputed fromAsync isError sumPrecise rawJSON isRawJSON fromBase64 toBase64
+  fromHex toHex`.split(/\s+/);
 
 /** The globals that a lab's files have besides those of `globalsFor`. */
 export function labGlobals(): Readonly<Record<string, unknown>> {
@@ -65,7 +52,7 @@ export function undefinedNames(script: string): object {
   const tested = Array.from(script.matchAll(/\btypeof[\s(]+([\w$]+)(?![\w$.[(])/g), ([, name]) => name);
   const refuse = (name: string): never => {
     const why = OF_SOME_HOSTS.includes(name)
-      ? ": labs have the globals of ES2023, and not those of the host"
+      ? ": labs have the globals of ES2025, and not those of the host"
       : "";
     throw new ReferenceError(`${name} is not defined${why}`);
   };
@@ -80,30 +67,18 @@ export function undefinedNames(script: string): object {
 }
 
 /** Why a node of the syntax tree is refused, if only some hosts can run it. */
-export function newerSyntax(node: string, text: () => string): string | undefined {
-  const what = nameOfNewerSyntax(node, text);
-  return what && `${what} is ${TOO_NEW}`;
-}
-
-function nameOfNewerSyntax(node: string, text: () => string): string | undefined {
-  if (node === "using") return "a declaration with using";
-  if (node === "Decorator") return "a decorator";
-  const isPattern =
-    node === "RegExp" || (/^(New|Call)Expression$/.test(node) && /^(new )?RegExp\(/.test(text()));
-  if (!isPattern) return undefined;
-  const pattern = text().replace(/\\./g, "");
-  if (/\(\?(?!:)[ims]*-?[ims]*:/.test(pattern)) return "a modifier in a regular expression";
-  const groups = pattern.match(/\(\?<[\w$]+>/g) ?? [];
-  return new Set(groups).size < groups.length ? "a repeated group name in a regular expression" : undefined;
+export function newerSyntax(node: string): string | undefined {
+  if (node === "using") return `a declaration with using is ${TOO_NEW}`;
+  return node === "Decorator" ? `a decorator is ${TOO_NEW}` : undefined;
 }
 
 /** A better message for an error that the language level has caused. `line` is the text of the line that threw. */
 export function explainLanguageError(message: string, line: string): string | undefined {
   const [, method = ""] = /^TypeError: .*\.(\w+) is not a function/.exec(message) ?? [];
-  const advice = NEWER_METHODS.find(([names]) => names.split(/\s+/).includes(method))?.[1];
-  if (advice !== undefined) return `TypeError: ${method} is not a function. ${advice}`;
+  if (NEWER_METHODS.includes(method))
+    return `TypeError: ${method} is not a function. The built-in method of this name is ${TOO_NEW}`;
   const changesBuiltIn =
-    /\b(Object|Array|String|Number|Map|Set|JSON)\b(\.prototype\b|(\.\w+| as \w+\)\.\w+) *\?{0,2}=[^=])/;
+    /\b(Object|Array|String|Number|Map|Set|Iterator|JSON)\b(\.prototype\b|(\.\w+| as \w+\)\.\w+) *\?{0,2}=[^=])/;
   const isRefusedWrite = /^TypeError: .*(read.?only|not extensible|Cannot (re)?define)/i.test(message);
   if (isRefusedWrite && changesBuiltIn.test(line))
     return "the built-in objects cannot be changed in a lab: write a function of your own";

@@ -197,3 +197,16 @@ describe("the host is replaced", () => {
     }
   });
 });
+
+describe("ES2025", () => {
+  it("is there for a scenario", () => {
+    const odd = "Map.groupBy([1, 2, 3], (n) => n % 2).get(1)";
+    expect(evaluated(`new Set(${odd}).union(new Set([5])).values().map((n) => 2 * n).toArray()`)).toEqual([
+      2, 6, 10,
+    ]);
+  });
+
+  it("cannot change a top-level Map by a newer method", async () => {
+    await expect(run("SEEN.getOrInsert(1, 1);", "const SEEN = new Map();")).rejects.toThrow("read-only");
+  });
+});

@@ -38,7 +38,7 @@ export async function buildForBrowser({ entry, folder, isWhole }: Wanted): Promi
       outDir: folder,
       emptyOutDir: false,
       copyPublicDir: false,
-      target: "es2022",
+      target: "es2025",
       reportCompressedSize: false,
       rolldownOptions: {
         optimization: { inlineConst: { mode: "all" } },

@@ -227,8 +227,12 @@ it("grades an export with archives and projects, one row for each student", asyn
     "Ada_1_assignsubmission_onlinetext/onlinetext.html": "",
     "Cy_3_assignsubmission_file/bank.ts": IMPORTING,
     "Cy_3_assignsubmission_file/total.ts": total("none"),
-    "Di_4_assignsubmission_file/bank.ts": bank("Object.values(next).values().reduce((a, b) => a + b, 0)"),
+    "Di_4_assignsubmission_file/bank.ts": bank("new Map().getOrInsert(1, 0)"),
     "Ed_5_assignsubmission_file/bank.ts": bank("0", "Array.prototype.sum = () => 0;"),
+    "Flo_6_assignsubmission_file/bank.ts": bank(
+      "Map.groupBy(new Set(Object.keys(next)).union(new Set()), () => 0).get(0).values().reduce((a, key) => a + next[key], 0)",
+    ),
+    "Gus_7_assignsubmission_file/bank.ts": bank("0", "Iterator.prototype.map = () => 0;"),
   });
   const mtime = "2020-01-01";
   const own = { "Bo_2_assignsubmission_file/bank.zip": zipSync(project, { mtime }) };
@@ -247,9 +251,11 @@ it("grades an export with archives and projects, one row for each student", asyn
       "4",
       "Di",
       "0",
-      expect.stringMatching(/bank.ts:8: TypeError: reduce is not a function.*newer than ES2023/),
+      expect.stringMatching(/bank.ts:8: TypeError: getOrInsert is not a function.*newer than ES2025/),
     ],
     ["5", "Ed", "0", expect.stringContaining("bank.ts:1: the built-in objects cannot be changed")],
+    ["6", "Flo", "100", ""],
+    ["7", "Gus", "0", expect.stringContaining("bank.ts:1: the built-in objects cannot be changed")],
   ]);
   const replay = await mabeam(`run --input export/${rows[2]?.["journals"]?.split(" ")[0]} --allow-code`);
   expect(replay.stdout).toMatch(/BROKEN.*total.ts:2.*equal to the journal's hash/s);

@@ -11,17 +11,17 @@ import { evaluateLabCode } from "./load-lab.ts";
 const evaluated = (text: string): unknown => evaluateLabCode({ fileName: "a.ts", text: `\n${text}` });
 
 it.each([
-  ['new URL("a:b")', "ReferenceError: URL is not defined: labs have the globals of ES2023"],
+  ['new URL("a:b")', "ReferenceError: URL is not defined: labs have the globals of ES2025"],
   ['btoa("a")', "ReferenceError: btoa is not defined: labs"],
   ["const f = (Buffer) => Buffer; Buffer.from([])", "ReferenceError: Buffer is not defined"],
-  ["Iterator.from([])", "ReferenceError: Iterator is not defined"],
   ["misspelt = 1", "ReferenceError: misspelt is not defined"],
   ['Function("return URL")()', "Function is not available"],
   ['eval("URL")', "eval is not available"],
-  ["({}).reduce()", "TypeError: reduce is not a function. On an iterator"],
-  ["{ using a = null; }", "a declaration with using is newer than ES2023"],
-  ["/(?i:a)/", "a modifier in a regular expression is newer than ES2023"],
-  ['new RegExp("(?<a>x)|(?<a>y)")', "a repeated group name in a regular expression is newer"],
+  [
+    "({}).getOrInsert()",
+    "TypeError: getOrInsert is not a function. The built-in method of this name is newer",
+  ],
+  ["{ using a = null; }", "a declaration with using is newer than ES2025"],
 ])("refuses %s at its line", (text, message) => {
   expect(() => evaluated(text)).toThrow(`a.ts:2: ${message}`);
 });
@@ -34,6 +34,11 @@ it("has the listed globals, and no type for others", () => {
     const using = /(?:a)\\(?i:/.test("ai:");
     export default [state.list, copy.list, state.map.get(1).size, copy.bytes[0], typeof URL, isNaN instanceof Function, using];`;
   expect(evaluated(text)).toEqual([[1], [1, 2], 1, 97, "undefined", true, true]);
+});
+
+it("has the globals and the regular expressions of ES2025", () => {
+  const text = `export default [Iterator.from([1]).toArray(), /(?i:a)b/.test("Ab"), /(?<n>x)|(?<n>y)/.exec("y").groups.n];`;
+  expect(evaluated(text)).toEqual([[1], true, "y"]);
 });
 
 it("structuredClone keeps a pid as it is", () => {
@@ -52,10 +57,26 @@ describe("the built-in objects", () => {
   }
 
   it("lose what newer hosts add", () => {
-    const added = ["Object.groupBy", "Set.prototype.union", "Math.sumPrecise", "Array.prototype.ofTheFuture"];
-    const before = `${added.join(" = ")} = [].values().__proto__.__proto__.reduce = () => 1`;
-    const after = `[${added}, new Map().keys().reduce].every((member) => member === undefined)`;
+    const added = [
+      "Map.prototype.getOrInsert",
+      "Iterator.concat",
+      "Math.sumPrecise",
+      "Iterator.prototype.ofTheFuture",
+    ];
+    const before = `${added.join(" = ")} = () => 1`;
+    const after = `[${added}].every((member) => member === undefined)`;
     expect(inNewRealm(before, after)).toBe(true);
+  });
+
+  it.each([
+    ["[...Map.groupBy([1, 2, 3], (n) => n % 2).get(1)]", "1,3"],
+    ["Object.groupBy([1, 2, 3], (n) => n % 2)[0]", "2"],
+    ["[...new Set([1, 2]).union(new Set([3])).difference(new Set([1]))]", "2,3"],
+    ["Iterator.from([1, 2, 3]).drop(1).map((n) => 2 * n).toArray()", "4,6"],
+    ['RegExp.escape("(")', "\\("],
+    ["[Math.f16round(1.0001), Float16Array.of(0.5)[0]]", "1,0.5"],
+  ])("keep what ES2025 has: %s", (expression, value) => {
+    expect(String(inNewRealm("", expression))).toBe(value);
   });
 
   it("keep toHex for the libraries of a realm that replays a run, but not in one that checks", () => {
@@ -72,6 +93,12 @@ describe("the built-in objects", () => {
       "Array.prototype.last = 1",
       "Object.prototype.toString = 1",
       "[].values().__proto__.next = 1",
+      "Iterator.from = 1",
+      "Iterator.prototype.map = 1",
+      "[].values().map(String).__proto__.next = 1",
+      "Iterator.from({ next() {} }).__proto__.next = 1",
+      "Set.prototype.union.shared = 1",
+      "Float16Array.prototype.last = 1",
     ];
     for (const change of changes)
       expect(() => inNewRealm("", change)).toThrow(/not extensible|read only|Cannot/);

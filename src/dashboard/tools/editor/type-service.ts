@@ -29,7 +29,7 @@ const OPTIONS: ts.CompilerOptions = {
   noEmit: true,
   skipLibCheck: true,
   types: [],
-  target: ts.ScriptTarget.ES2023,
+  target: ts.ScriptTarget.ES2025,
   module: ts.ModuleKind.ESNext,
   moduleResolution: ts.ModuleResolutionKind.Bundler,
   moduleDetection: ts.ModuleDetectionKind.Force,
@@ -52,7 +52,7 @@ export function createTypeService(declarations: Readonly<Record<string, string>>
     getScriptSnapshot: (path) =>
       files.has(path) ? ts.ScriptSnapshot.fromString(files.get(path) ?? "") : undefined,
     getCurrentDirectory: () => "/",
-    getDefaultLibFileName: () => "/lib/lib.es2023.d.ts",
+    getDefaultLibFileName: () => "/lib/lib.es2025.d.ts",
     fileExists: (path) => files.has(path),
     readFile: (path) => files.get(path),
   });
