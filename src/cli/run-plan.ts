@@ -18,7 +18,6 @@ import {
 } from "#api/run-setup.ts";
 import {
   err,
-  groupBy,
   INPUT_LIMITS,
   type InputLimits,
   NO_LIMITS,
@@ -298,12 +297,12 @@ function readJournal(file: string | undefined, limits: InputLimits): Result<Jour
 
 /** Whether an action of the written plan was skipped, or came after the end. A refusal is the system's answer, and may be intended. */
 export function hasMissedAction({ writtenInputs = [] }: RunPlan, outcomes: readonly InputOutcome[]): boolean {
-  const attempted = groupBy(
+  const attempted = Map.groupBy(
     outcomes.filter(({ status }) => status !== "skipped"),
     ({ action }) => action,
   );
   // An action may have waited for the application's start, so its time does not identify it.
-  return [...groupBy(writtenInputs, ({ action }) => action)].some(
+  return [...Map.groupBy(writtenInputs, ({ action }) => action)].some(
     ([action, written]) => (attempted.get(action)?.length ?? 0) < written.length,
   );
 }

@@ -1,6 +1,6 @@
 /** An Elixir application on the platform, as its pages and its summary see it. */
 
-import { groupBy, SECOND_US } from "#beam/base/index.ts";
+import { SECOND_US } from "#beam/base/index.ts";
 import type { Node } from "#beam/kernel/index.ts";
 import { readStandingExits } from "#beam/world/application-exits.ts";
 import type { StateField, StateReader } from "#beam/world/state-field.ts";
@@ -178,7 +178,7 @@ function listLines({ samples }: Run, now: ApplicationStates): readonly TreeLine[
     [now, ...samples.slice(-RECENT_SAMPLES).map(({ states }) => states)]
       .flatMap(listAll)
       .find((one) => one.id === id && one.note !== "")?.note;
-  return [...groupBy(all, ({ id }) => id).values()].flatMap((twins) => {
+  return [...Map.groupBy(all, ({ id }) => id).values()].flatMap((twins) => {
     // A stopped child has only its id, so a running one describes the line.
     const line = twins.find(({ pid }) => pid !== null) ?? twins[0];
     if (line === undefined) return [];
@@ -245,8 +245,8 @@ function mergeTrees(
     ...new Map([...present, ...changes.map(({ line }) => line)].map((one) => [one.id, one])).values(),
   ];
   const byId = now.map((states) => new Map(states?.processes.map((one) => [one.id, one])));
-  const changesOf = groupBy(changes, ({ line }) => line.id);
-  const below = groupBy(lines, ({ parent }) => parent);
+  const changesOf = Map.groupBy(changes, ({ line }) => line.id);
+  const below = Map.groupBy(lines, ({ parent }) => parent);
   const listBelow = (parent: string | null, depth: number): readonly PictureRow[] => {
     const rows = (below.get(parent) ?? []).map((line): PictureRow => {
       const cells = byId.map((processes, node) => {

@@ -1,6 +1,6 @@
 /** What a process of an Elixir program holds and waits for. The Playground's tree and the Overview's both show it. */
 
-import { groupBy, SECOND_US } from "#beam/base/index.ts";
+import { SECOND_US } from "#beam/base/index.ts";
 import {
   type Node,
   type Process,
@@ -51,7 +51,7 @@ export function isDynamicSupervisor({ process, supervisor }: TreeRow): boolean {
 
 /** The reader holds for the present moment. It gives the first `rowsMax` rows of each table. */
 export function createContentsReader(node: Node, rowsMax: number): (process: Process) => ProcessContents {
-  const readOwners = () => groupBy([...node.tables.values()], ({ owner }) => owner);
+  const readOwners = () => Map.groupBy(node.tables.values(), ({ owner }) => owner);
   let owners: ReturnType<typeof readOwners> | undefined;
   const tablesOf = ({ pid }: Process) => {
     owners ??= readOwners();

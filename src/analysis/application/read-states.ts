@@ -1,6 +1,5 @@
 /** Reads the processes of a user's application on every node, without the platform's. */
 
-import { groupBy } from "#beam/base/index.ts";
 import { formatTerm, type Node, type Process, type TableContents } from "#beam/kernel/index.ts";
 import { callbackStateOf } from "#beam/otp/index.ts";
 import { hasRegistryKey, processName } from "#beam/world/process-name.ts";
@@ -72,7 +71,7 @@ function describeStore(label: string, fields: readonly StateField[]): ProcessSta
 }
 
 function readSiblings(source: Source, rows: readonly TreeRow[], parent: string | null): ProcessState[] {
-  const kinds = groupBy(rows, nameKind);
+  const kinds = Map.groupBy(rows, nameKind);
   const seen = new Map<string, number>();
   return rows.flatMap((row) => {
     const kind = nameKind(row);
@@ -118,7 +117,7 @@ function readPool(source: Source, pool: ProcessState, members: readonly TreeRow[
     (latest, { child, process }) => Math.max(latest, child?.restarts ? (process?.spawnedAtUs ?? 0) : 0),
     0,
   );
-  const byLabel = groupBy(read.filter(hasOwnName), labelRow);
+  const byLabel = Map.groupBy(read.filter(hasOwnName), labelRow);
   return [
     {
       ...pool,

@@ -5,7 +5,7 @@
  * Invariant: it reads only the run's samples and `actionEffects`, which checkpoints hold, so it is the same after a seek.
  */
 
-import { groupBy, SECOND_US } from "#beam/base/index.ts";
+import { SECOND_US } from "#beam/base/index.ts";
 import type { StateField } from "#beam/world/state-field.ts";
 import { readLiveTrials } from "../incident/decisions.ts";
 import type { Incident } from "../incident/incident.ts";
@@ -213,20 +213,20 @@ interface Finding {
 
 function joinNodes(found: Finding[]): readonly StateChange[] {
   found.sort((a, b) => a.rank - b.rank || b.place - a.place);
-  const changes = [...groupBy(found, ({ process, field }) => `${process.id}\n${field.id}`).values()].flatMap(
-    (all): StateChange | [] => {
-      if (all[0] === undefined) return [];
-      const { id, parent, label, kind, note, member } = all[0].process;
-      const { name, unit } = all[0].field;
-      return {
-        line: { id, parent, label, kind, note, ...(member && { member }) },
-        ...{ field: all[0].field.id, kind: all[0].field.kind, name, ...(unit && { unit }) },
-        nodes: all
-          .map(({ node, from, field }) => ({ node, from, to: field.value }))
-          .sort((a, b) => a.node - b.node),
-      };
-    },
-  );
+  const changes = [
+    ...Map.groupBy(found, ({ process, field }) => `${process.id}\n${field.id}`).values(),
+  ].flatMap((all): StateChange | [] => {
+    if (all[0] === undefined) return [];
+    const { id, parent, label, kind, note, member } = all[0].process;
+    const { name, unit } = all[0].field;
+    return {
+      line: { id, parent, label, kind, note, ...(member && { member }) },
+      ...{ field: all[0].field.id, kind: all[0].field.kind, name, ...(unit && { unit }) },
+      nodes: all
+        .map(({ node, from, field }) => ({ node, from, to: field.value }))
+        .sort((a, b) => a.node - b.node),
+    };
+  });
   return changes.filter((change) => !isToldByPool(change, changes));
 }
 
@@ -298,7 +298,7 @@ export function findToldChanges(
     .flatMap((one) => findChanges(run, incident, one))
     .filter(({ kind }) => kind !== "status" && kind !== "restart");
   const isState = ({ kind }: StateChange): number => Number(kind === "status" || kind === "atom");
-  return [...groupBy([...atEnds, ...wiped], ({ line, field }) => `${line.id}\n${field}`).values()]
+  return [...Map.groupBy([...atEnds, ...wiped], ({ line, field }) => `${line.id}\n${field}`).values()]
     .map((same) => same.reduce(addNodes))
     .sort((a, b) => isState(b) - isState(a));
 }

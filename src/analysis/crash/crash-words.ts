@@ -1,6 +1,6 @@
 /** Puts the exits of a crash into words: as three cards, as a forecast, and in full. */
 
-import { groupBy, listedUpTo, nodeName, pluralize } from "#beam/base/index.ts";
+import { listedUpTo, nodeName, pluralize } from "#beam/base/index.ts";
 import { formatTerm, type Pid, type Term } from "#beam/kernel/index.ts";
 import { decideRestart, PARTITION_SUFFIX } from "#beam/otp/index.ts";
 import { formatCount, formatNumber } from "../figures/numbers.ts";
@@ -38,7 +38,7 @@ const capitalized = (text: string): string => `${text.charAt(0).toUpperCase()}${
 
 /** Namesakes are counted. */
 function namesOf(exits: readonly Exit[]): string[] {
-  return [...groupBy(exits, ({ name }) => name)].map(([name, { length }]) =>
+  return [...Map.groupBy(exits, ({ name }) => name)].map(([name, { length }]) =>
     length === 1 ? name : `${formatCount(length)} ${name} processes`,
   );
 }
@@ -161,7 +161,7 @@ export function crashLines(telling: Telling): CrashLine[] {
   const exited = new Set(exits.map(({ pid }) => pid));
   const lastUs = (exits.at(-1) as Exit).atUs;
   const lines = (heading: string, some: readonly Exit[], why: (exit: Exit) => string): [string, Exit][] =>
-    [...groupBy(some, why)]
+    [...Map.groupBy(some, why)]
       .slice(0, LISTED_MAX)
       .map(([text, group]) => [`${heading} ${inFull(group)}: ${text}.`, group[0] as Exit]);
   const starter = ({ successor }: Exit): string =>

@@ -1,7 +1,7 @@
 /** Reads the answer of a search from its state, whether it is running, stopped or complete. */
 
 import { listed, pluralize, SECOND_US } from "#beam/base/index.ts";
-import { sum } from "#beam/numeric/index.ts";
+import { mean } from "#beam/numeric/index.ts";
 import { mergeResultSpecs } from "#beam/world/run-result.ts";
 import {
   formatRanges,
@@ -112,7 +112,7 @@ function rowOf(runs: readonly SearchRun[], policy: SearchPolicy, title: string):
   const trials = runs.filter((run) => run.policy === policy).map((run) => readTrial(run));
   const meanOf = (field: "bad" | "tuned"): number | null => {
     const values = trials.flatMap((one) => (one.verdict === "unusable" ? [] : (one[field] ?? [])));
-    return values.length === 0 ? null : sum(values) / values.length;
+    return values.length === 0 ? null : mean(values);
   };
   return { policy, title, trials, bad: meanOf("bad"), tuned: meanOf("tuned") };
 }

@@ -1,7 +1,7 @@
 /** The answer of a sweep in words. It names only values that were run, and never a range between them. */
 
 import { listed, listedUpTo, pluralize, SECOND_US } from "#beam/base/index.ts";
-import { sumBy } from "#beam/numeric/index.ts";
+import { mean } from "#beam/numeric/index.ts";
 import type { ResultSpec } from "#beam/world/run-result.ts";
 import { TEXT_VALUES_MAX } from "#beam/world/run-result.ts";
 import { formatCount, formatNumber, formatSeconds } from "../figures/numbers.ts";
@@ -158,7 +158,6 @@ function rangeText(answer: SweepAnswer, all: readonly AnsweredPoint[], result: R
   if (!points.some(spansAll))
     return `${titleText(result)} ${endsText(answer, points, result, comparableValues)}`;
   // The seeds alone give both ends, so the ends say nothing about the factor.
-  const mean = (figures: readonly number[]): number => sumBy(figures, Number) / figures.length;
   const meanOf = (point: AnsweredPoint): readonly number[] => [mean(comparableValues(point))];
   const isEven = new Set(points.flatMap(meanOf)).size === 1;
   const means = isEven
@@ -225,12 +224,8 @@ function agentsPoint({ agents }: SweepAnswer): AnsweredPoint | undefined {
 /** One sentence for each limit that was missed. A sweep's only fixed point is left out, because the headline covers it. */
 function missesText(answer: SweepAnswer): readonly string[] {
   const agents = agentsPoint(answer);
-  const byLimit = new Map<string, readonly AnsweredPoint[]>();
-  for (const point of [...(agents ? [agents] : []), ...(answer.points.length > 1 ? answer.points : [])]) {
-    if (!isMissing(point)) continue;
-    const limit = missedText(answer, point);
-    byLimit.set(limit, [...(byLimit.get(limit) ?? []), point]);
-  }
+  const compared = [...(agents ? [agents] : []), ...(answer.points.length > 1 ? answer.points : [])];
+  const byLimit = Map.groupBy(compared.filter(isMissing), (point) => missedText(answer, point));
   const runsOf = (points: readonly AnsweredPoint[]): string => {
     const fixed = points.filter((point) => point !== agents);
     const own = fixed.length < points.length ? ["the agents"] : [];

@@ -3,7 +3,6 @@
  * random token would add columns with every seed.
  */
 
-import { groupBy } from "#beam/base/index.ts";
 import { type ResultSpec, TEXT_VALUES_MAX } from "#beam/world/run-result.ts";
 
 /** The field whose value a result counts. Its id is `agents/FIELD/VALUE`. */
@@ -12,7 +11,7 @@ const fieldOf = ({ id, isZeroIfAbsent }: ResultSpec): string | undefined =>
 
 /** The text fields that have too many values. `specs` has each result once. */
 export function listCrowdedFields(specs: readonly ResultSpec[]): readonly string[] {
-  return [...groupBy(specs, fieldOf)].flatMap(([field, { length }]) =>
+  return [...Map.groupBy(specs, fieldOf)].flatMap(([field, { length }]) =>
     field !== undefined && length > TEXT_VALUES_MAX ? field : [],
   );
 }

@@ -41,8 +41,7 @@ export function writeOtlpMetrics(run: Run): string {
 }
 
 function metricsOf(rows: readonly MetricRow[], nowUs: number): unknown[] {
-  const byId = new Map<string, MetricRow[]>();
-  for (const row of rows) byId.set(row.id, [...(byId.get(row.id) ?? []), row]);
+  const byId = Map.groupBy(rows, ({ id }) => id);
   return Array.from(byId.values(), (series) => {
     const { id, title, hint, unit, kind } = series[0] as MetricRow;
     const head = {

@@ -1,6 +1,6 @@
 /** Finds a supervised process that has kept crashing since a fault. Its restarts are no recovery. */
 
-import { groupBy, SECOND_US } from "#beam/base/index.ts";
+import { SECOND_US } from "#beam/base/index.ts";
 import { sumBy } from "#beam/numeric/index.ts";
 import type { CrashCount } from "../run/crash-counts.ts";
 import type { InputNote } from "../run/input-note.ts";
@@ -45,7 +45,7 @@ export function listCrashLoops(
     notes.filter((one) => one.killed?.node === node && one.processLabel === process).length;
   const isLoop = (own: readonly CrashCount[]): boolean =>
     own.some((one) => countAll(own.filter(({ node }) => node === one.node)) - countKills(one) >= CRASHES_MIN);
-  return [...groupBy(counts, ({ process }) => process)]
+  return [...Map.groupBy(counts, ({ process }) => process)]
     .filter(([, own]) => isLoop(own))
     .map(([process, own]): CrashLoop => {
       const count = countAll(own);

@@ -1,13 +1,12 @@
 /** Joins the actions that one press of a button has sent, so that they are told as one fault with one cure. */
 
-import { groupBy } from "#beam/base/index.ts";
 import type { Member } from "./episodes.ts";
 import type { FollowedAction } from "./history.ts";
 import type { Response } from "./incident.ts";
 
 /** Keeps the order of the presses' first actions. */
 export function joinPresses(members: readonly Member[]): readonly Member[] {
-  const presses = groupBy(members, ({ action }) => action.note.press);
+  const presses = Map.groupBy(members, ({ action }) => action.note.press);
   return [...presses.values()].flatMap((parts) => {
     if (parts.length === 1) return parts;
     const faults = parts.filter(({ action }) => action.role === "fault");

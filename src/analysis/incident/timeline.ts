@@ -4,7 +4,7 @@
  * Invariant: it holds what happened and when, and attributes no harm to any fault.
  */
 
-import { groupBy, pluralize, SECOND_US } from "#beam/base/index.ts";
+import { pluralize, SECOND_US } from "#beam/base/index.ts";
 import { settingText } from "../narration/variable-wording.ts";
 import { compareTimes, readActionIncident } from "./action-incident.ts";
 import { nameRows } from "./action-words.ts";
@@ -171,7 +171,7 @@ function readMarks(
     .flatMap((trial) => trial.periods.map((period) => ({ ...trial, period })))
     .filter(({ period }) => period.fromUs <= toUs && (period.toUs ?? Infinity) > fromUs);
   // Trials that began at once share a mark, but those that still run, or that lost their nodes, have their own.
-  const groups = groupBy(trials, (one) =>
+  const groups = Map.groupBy(trials, (one) =>
     one.isWide && !one.period.isCutShort ? `${one.period.fromUs} ${one.period.toUs === null}` : one,
   );
   const ofTrials = [...groups.values()].flatMap((group): TimelineMark | [] => {

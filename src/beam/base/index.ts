@@ -13,7 +13,6 @@ export {
 } from "./decode-text.ts";
 export { describeError } from "./describe-error.ts";
 export type { Draft } from "./draft.ts";
-export { groupBy } from "./group-by.ts";
 export { isHiddenPath } from "./hidden-path.ts";
 export { createMarkSet, IDENTITIES, keepIdentity, MARK_SETS } from "./identity.ts";
 export {

@@ -37,7 +37,7 @@ export { lowerMedian, median, quantileOfSorted, quantiles, sortedCopy } from "./
 export { backlogAfter, lossShare, meanWaitUs } from "./queueing.ts";
 export { rankTestP } from "./rank-test.ts";
 export { logLikelihoodRatio, waldBounds } from "./sequential-test.ts";
-export { sum, sumBy } from "./sum.ts";
+export { mean, sum, sumBy } from "./sum.ts";
 export { cos, sin } from "./trigonometry.ts";
 export type { UniformSource } from "./uniform.ts";
 export { nextIndex, nextOpenUnit, shuffledIndices } from "./uniform.ts";

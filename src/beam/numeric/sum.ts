@@ -11,3 +11,8 @@ export function sumBy<T>(items: readonly T[], pick: (item: T) => number): number
   for (const item of items) total += pick(item);
   return total;
 }
+
+/** NaN if there are no values. */
+export function mean(values: ArrayLike<number> & Iterable<number>): number {
+  return sum(values) / values.length;
+}

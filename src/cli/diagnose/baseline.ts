@@ -75,8 +75,7 @@ const withoutNumber = ({ fingerprint }: Known): string => fingerprint.replace(/ 
 export function compare(before: Baseline, findings: readonly Finding[]): Comparison {
   const [fixed, added] = [new Set(before.findings), new Set(findings)];
   for (const keyOf of [(one: Known) => `${withoutNumber(one)}\n${one.source}`, withoutNumber]) {
-    const candidates = new Map<string, Baseline["findings"]>();
-    for (const one of fixed) candidates.set(keyOf(one), [...(candidates.get(keyOf(one)) ?? []), one]);
+    const candidates = Map.groupBy(fixed, keyOf);
     for (const finding of added) {
       const match = candidates.get(keyOf(finding))?.shift();
       if (match === undefined) continue;

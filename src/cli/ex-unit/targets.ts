@@ -132,17 +132,14 @@ function looseTargets(choices: readonly Choice[]): Result<Target[]> {
 }
 
 export function targetsOf(words: readonly string[]): Result<Target[]> {
-  const byProject = new Map<string | undefined, Choice[]>();
+  const chosen: Choice[] = [];
   for (const word of words) {
     const choice = choiceOf(word);
     if (!choice.ok) return choice;
-    for (const one of inApplications(choice.value)) {
-      const project = projectOf(one.path);
-      byProject.set(project, [...(byProject.get(project) ?? []), one]);
-    }
+    chosen.push(...inApplications(choice.value));
   }
   const targets: Target[] = [];
-  for (const [folder, choices] of byProject) {
+  for (const [folder, choices] of Map.groupBy(chosen, ({ path }) => projectOf(path))) {
     const found = folder === undefined ? looseTargets(choices) : projectTarget(folder, choices);
     if (!found.ok) return found;
     targets.push(...[found.value].flat());

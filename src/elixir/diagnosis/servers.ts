@@ -14,8 +14,9 @@
  * @format Diagnosis
  */
 
-import { groupBy, percentText, pluralize } from "#beam/base/index.ts";
+import { percentText, pluralize } from "#beam/base/index.ts";
 import { EVENT_KIND, isTagged, type Term, type TraceRecord } from "#beam/kernel/index.ts";
+import { sumBy } from "#beam/numeric/index.ts";
 import { callbackStateOf, isSupervisor } from "#beam/otp/index.ts";
 import { moduleText } from "../terms/kinds.ts";
 import type { Draft } from "./findings.ts";
@@ -182,7 +183,7 @@ export class ServerWatcher implements Watcher {
   private ranked({ process }: ProcessRecord, load: Load, callLine: Line): RankedServer {
     const { calls, casts, reads, queueMax, blockingCalls, delayedCalls, waits } = load;
     const blocks = [...load.blockedUs].sort((a, b) => b[1] - a[1]);
-    const blockedUs = blocks.reduce((sum, [, us]) => sum + us, 0);
+    const blockedUs = sumBy(blocks, ([, us]) => us);
     const doesBlock = blockedUs >= DELAY_US;
     const { facts, waitLines, applicationModules } = this.context;
     // An Agent, or a server that a library wraps, is known by the code that runs in it.
@@ -263,11 +264,11 @@ const isStrained = ({ load }: RankedServer): boolean =>
  * If none was under strain, the busiest is, so that a moment's wait in a test does not hide the workload.
  */
 export function rankServers(all: readonly RankedServer[]): RankedServer[] {
-  return [...groupBy(all.toSorted(worstFirst), ({ module }) => module).values()]
+  return [...Map.groupBy(all.toSorted(worstFirst), ({ module }) => module).values()]
     .map((own) => {
       const kept =
         own.find(isStrained) ?? own.reduce((a, b) => (trafficOf(b.load) > trafficOf(a.load) ? b : a));
-      const total = (kind: "calls" | "casts"): number => own.reduce((sum, { load }) => sum + load[kind], 0);
+      const total = (kind: "calls" | "casts"): number => sumBy(own, ({ load }) => load[kind]);
       const moduleTotal = { calls: total("calls"), casts: total("casts") };
       return { ...kept, load: { ...kept.load, moduleTotal } };
     })

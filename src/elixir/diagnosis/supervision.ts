@@ -150,7 +150,7 @@ export class SupervisionWatcher implements Watcher {
       if (this.exemptionOf(one) === undefined || outside.has(parent?.process)) outside.add(process);
       else inside.add(process);
     }
-    return { supervised: [...inside].filter((one) => !outside.has(one)).length, unsupervised: outside.size };
+    return { supervised: inside.difference(outside).size, unsupervised: outside.size };
   }
 
   /** The library also spawns processes of its own while a line runs. */

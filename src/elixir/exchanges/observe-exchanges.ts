@@ -5,7 +5,6 @@ import { readTranscript, type TranscriptLine } from "#analysis/console/transcrip
 import type { Branch } from "#analysis/timeline/branch.ts";
 import type { Exchanges } from "#analysis/timeline/exchanges.ts";
 import type { Timeline } from "#analysis/timeline/timeline.ts";
-import { groupBy } from "#beam/base/index.ts";
 import type { EventId, Node, Pid, Term } from "#beam/kernel/index.ts";
 import { isMap, isTuple } from "../terms/kinds.ts";
 import { mapGet } from "../terms/maps.ts";
@@ -93,8 +92,8 @@ function listRequests(exchange: Exchange, isPast: IsPast): readonly (readonly Re
   const sent = exchange.steps.filter(
     (step) => (step.kind === "call" || step.kind === "cast") && isPast(step),
   );
-  const turnsByServer = groupBy(exchange.serverTurns.filter(isPast), ({ pid }) => pid);
-  return [...groupBy(sent, ({ to }) => String(to))].flatMap(([server, steps]) => {
+  const turnsByServer = Map.groupBy(exchange.serverTurns.filter(isPast), ({ pid }) => pid);
+  return [...Map.groupBy(sent, ({ to }) => String(to))].flatMap(([server, steps]) => {
     const handlings: ServerTurn[][] = [];
     for (const turn of turnsByServer.get(server) ?? []) {
       if (turn.isFirst) handlings.push([turn]);
@@ -122,7 +121,7 @@ function readQueue(
       one.kind === "exit" && isPast(one) ? [[String(one.from), one.atUs]] : [],
     ),
   );
-  const wakes = groupBy(exchange.wakes.filter(isPast), ({ pid }) => pid);
+  const wakes = Map.groupBy(exchange.wakes.filter(isPast), ({ pid }) => pid);
   // A branch that begins during a call has no record of its caller's next turn.
   const replyTo = (call: Step): number | undefined =>
     exchange.steps.find(

@@ -5,6 +5,7 @@
 
 import { err, ok } from "#beam/base/index.ts";
 import type { Term } from "#beam/kernel/index.ts";
+import { sumBy } from "#beam/numeric/index.ts";
 import type { Mergeable } from "./mergeable.ts";
 import { mergeClocks, NO_CLOCK, tick, type VectorClock } from "./vector-clock.ts";
 
@@ -32,7 +33,7 @@ export const PN_COUNTER: Mergeable<UpAndDown> = {
 };
 
 function sumOf(counts: VectorClock): number {
-  return counts.reduce((sum, [, count]) => sum + count, 0);
+  return sumBy(counts, ([, count]) => count);
 }
 
 function isCount(value: Term): value is number {

@@ -1,6 +1,6 @@
 /** The loss of some rows as exact sums, and early stopping on it. */
 
-import { ln } from "#beam/numeric/index.ts";
+import { ln, sumBy } from "#beam/numeric/index.ts";
 import { decay } from "./gradients.ts";
 import type { Hyperparameters } from "./hyperparameters.ts";
 import type { ScoredRows } from "./scored-rows.ts";
@@ -67,7 +67,7 @@ function softmaxLoss(scores: readonly Float64Array[], i: number, largest: number
 }
 
 export function addLosses(parts: readonly LossSums[]): LossSums {
-  const total = (field: keyof LossSums): number => parts.reduce((sum, part) => sum + part[field], 0);
+  const total = (field: keyof LossSums): number => sumBy(parts, (part) => part[field]);
   return {
     rows: total("rows"),
     correct: total("correct"),

@@ -19,9 +19,9 @@ import type { UniformSource } from "#beam/numeric/index.ts";
 import {
   addToMoments,
   EMPTY_MOMENTS,
+  mean,
   meanIntervalOfMoments,
   shuffledIndices,
-  sum,
 } from "#beam/numeric/index.ts";
 import type { BatchCursor } from "./batches.ts";
 import { drawRows } from "./batches.ts";
@@ -100,7 +100,7 @@ export function compareLosses(before: Float64Array, after: Float64Array, flops: 
   for (let i = 0; i < before.length; i++)
     saved = addToMoments(saved, (before[i] as number) - (after[i] as number));
   const { estimate, high } = meanIntervalOfMoments(saved);
-  const baseLoss = toScore(sum(before) / before.length);
+  const baseLoss = toScore(mean(before));
   return { kind: "scored", score: toScore(estimate), margin: toScore(high - estimate), baseLoss, flops };
 }
 

@@ -1,6 +1,7 @@
 /** The agents' memories as the page, the samples, the export and `--summary` show them. Reading never changes a run. */
 
 import type { Node } from "#beam/kernel/index.ts";
+import { sumBy } from "#beam/numeric/index.ts";
 import { AGENT_STATES } from "#mabeam/agents/core/index.ts";
 import { AGENT_REPLICAS, type AgentState, readServerState, readTeam } from "#mabeam/platform/index.ts";
 import { type Memory, memoryIn } from "./model/memory.ts";
@@ -55,7 +56,7 @@ export function readEntries(nodes: readonly Node[]): readonly Entry[] {
 export function summarizeMemory(nodes: readonly Node[]): MemorySummary {
   const memories = [...readMemories(nodes).values()];
   const total = (counter: Exclude<keyof MemorySummary, "entries">): number =>
-    memories.reduce((sum, memory) => sum + memory[counter], 0);
+    sumBy(memories, (memory) => memory[counter]);
   return {
     trialsRun: total("trialsRun"),
     trialsSkipped: total("trialsSkipped"),

@@ -2,7 +2,7 @@
 
 import { nodeName } from "#beam/base/index.ts";
 import type { Node } from "#beam/kernel/index.ts";
-import { quantiles, sum } from "#beam/numeric/index.ts";
+import { mean, quantiles, sumBy } from "#beam/numeric/index.ts";
 import { readServerState, readTeam } from "#mabeam/platform/index.ts";
 import { type AgentType, byPool } from "./model/agent-types.ts";
 import type { Balancer } from "./model/balancer-state.ts";
@@ -67,8 +67,7 @@ export function readTraffic(nodes: readonly Node[]): Traffic {
   const copy = readCopy(nodes);
   const nowUs = nowOf(nodes);
   const isRecent = (atUs: number): boolean => nowUs - atUs < RECENT_US;
-  const total = (count: keyof Counts): number =>
-    balancers.reduce((sum, { book }) => sum + book.counts[count], 0);
+  const total = (count: keyof Counts): number => sumBy(balancers, ({ book }) => book.counts[count]);
   const perSecond = (count: number): number =>
     rounded((count * 1_000_000) / Math.min(RECENT_US, Math.max(1, nowUs)));
   const open = balancers.flatMap(({ book }) => book.open);
@@ -93,7 +92,7 @@ export function readTraffic(nodes: readonly Node[]): Traffic {
       recent.length === 0
         ? null
         : rounded((100 * recent.filter((one) => one.isRemote).length) / recent.length, 0),
-    evaluationLoss: losses.length === 0 ? null : rounded(sum(losses) / losses.length, 3),
+    evaluationLoss: losses.length === 0 ? null : rounded(mean(losses), 3),
     inService: byPool((pool) => serving.filter(({ type }) => type === pool).length),
     trouble: troubleOf(balancers, nodes.length, nowUs),
   };

@@ -4,7 +4,7 @@
  */
 
 import type { Node } from "#beam/kernel/index.ts";
-import { sum } from "#beam/numeric/index.ts";
+import { mean } from "#beam/numeric/index.ts";
 import type { RunResult } from "#beam/world/run-result.ts";
 import {
   nameScores,
@@ -54,7 +54,7 @@ export function takeTogetherSample(nodes: readonly Node[]): TogetherSample {
   return {
     sharing: readSharing(nodes),
     accuracy: readAccuracy(nodes).accuracy?.mean ?? null,
-    aloneAccuracy: scores.length === 0 ? null : sum(scores) / scores.length,
+    aloneAccuracy: scores.length === 0 ? null : mean(scores),
   };
 }
 

@@ -6,8 +6,8 @@ import { existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import Papa from "papaparse";
+import { mean } from "#beam/numeric/index.ts";
 import { root } from "../../../tools/project.mjs";
-import { meanOf } from "../commands/measuring/statistics.ts";
 import { markdownRow } from "../commands/measuring/table.ts";
 
 /** @typedef {{ target: string, metric: string, ignore: string[], linear: number, boosting: number }} Baseline */
@@ -53,11 +53,10 @@ function scoreOf(csv, { target, metric }) {
     Papa.parse(csv, { header: true, skipEmptyLines: true }).data
   );
   const pairs = rows.map((row) => ({ actual: row[target]?.trim(), predicted: row["prediction"] }));
-  if (metric === "accuracy")
-    return meanOf(pairs.map(({ actual, predicted }) => Number(actual === predicted)));
-  const mean = meanOf(pairs.map(({ actual }) => Number(actual)));
-  const error = meanOf(pairs.map(({ actual, predicted }) => (Number(actual) - Number(predicted)) ** 2));
-  return 1 - error / meanOf(pairs.map(({ actual }) => (Number(actual) - mean) ** 2));
+  if (metric === "accuracy") return mean(pairs.map(({ actual, predicted }) => Number(actual === predicted)));
+  const centre = mean(pairs.map(({ actual }) => Number(actual)));
+  const error = mean(pairs.map(({ actual, predicted }) => (Number(actual) - Number(predicted)) ** 2));
+  return 1 - error / mean(pairs.map(({ actual }) => (Number(actual) - centre) ** 2));
 }
 
 /**
@@ -110,9 +109,9 @@ try {
     printRow(name, result, [baseline.metric, trained.model, seconds.toFixed(0)]);
     return result;
   });
-  const mean = (/** @type {"score" | "linear" | "boosting"} */ field) =>
-    meanOf(results.map((one) => one[field]));
-  printRow("mean", { score: mean("score"), linear: mean("linear"), boosting: mean("boosting") }, [
+  const average = (/** @type {"score" | "linear" | "boosting"} */ field) =>
+    mean(results.map((one) => one[field]));
+  printRow("mean", { score: average("score"), linear: average("linear"), boosting: average("boosting") }, [
     "",
     "",
     "",

@@ -3,7 +3,7 @@
 import { eventIdText } from "#analysis/narration/why.ts";
 import { type Holding, isVoluntary, type Moment, type NameRecord } from "#analysis/run/ownership-log.ts";
 import type { Run } from "#analysis/run/run.ts";
-import { groupBy, nodeName } from "#beam/base/index.ts";
+import { nodeName } from "#beam/base/index.ts";
 import { formatElixir, formatTerm, type Node, type Pid, type ProcessName } from "#beam/kernel/index.ts";
 import { PARTITION_SUFFIX, termKey } from "#beam/otp/index.ts";
 import type { World } from "#beam/world/world.ts";
@@ -83,7 +83,7 @@ export function recordedNames(run: Run): readonly RecordedName[] {
     if (!descriptions.has(record)) descriptions.set(record, describe(record, run.world));
     return descriptions.get(record) as Description;
   };
-  const names = Array.from(groupBy(from, (record) => described(record).id).values(), (records) => ({
+  const names = Array.from(Map.groupBy(from, (record) => described(record).id).values(), (records) => ({
     ...described(records[0] as NameRecord),
     records,
     holdings: records.flatMap(({ holdings }) => holdings).sort((a, b) => a.start.step - b.start.step),

@@ -1,6 +1,5 @@
 // Markdown for the generated pages. Their links are written from the top of the repository, as in doc comments.
 import { posix } from "node:path";
-import { groupBy } from "../../../src/beam/base/index.ts";
 import { markdownRow } from "../../../src/testing/commands/measuring/table.ts";
 
 export const REFERENCE_FOLDER = "docs/reference";
@@ -34,7 +33,7 @@ export function table(head: readonly string[], rows: readonly (readonly string[]
 
 /** The groups in the order of their first items. */
 export function groupsOf<T>(items: readonly T[], keyOf: (item: T) => string): [string, readonly T[]][] {
-  return [...groupBy(items, keyOf)];
+  return [...Map.groupBy(items, keyOf)];
 }
 
 const CODE_OR_LINK =

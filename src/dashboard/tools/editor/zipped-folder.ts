@@ -1,6 +1,6 @@
 /** Reads a zip archive as if its folder had been dropped. A file is unpacked only when the project needs it. */
 
-import { err, groupBy, ok, type Result } from "#beam/base/index.ts";
+import { err, ok, type Result } from "#beam/base/index.ts";
 import { type ZipEntry, zipEntriesOf } from "#worker/attachments/read-zip.ts";
 import type { Item } from "../../state/project-files.ts";
 
@@ -17,7 +17,7 @@ function itemsAt(
   entries: readonly ZipEntry[],
   unpack: (entry: ZipEntry) => Promise<File>,
 ): readonly Item[] {
-  return [...groupBy(entries, ({ path }) => path.split("/")[depth] ?? "")].map(([name, inside]): Item => {
+  return [...Map.groupBy(entries, ({ path }) => path.split("/")[depth] ?? "")].map(([name, inside]): Item => {
     const file = inside.find(({ path }) => path.split("/").length === depth + 1);
     return file
       ? { name, file: () => unpack(file) }

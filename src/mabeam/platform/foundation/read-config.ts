@@ -1,6 +1,7 @@
 /** The settings of the cluster and the totals of its clients' fallback, for the Services page and the summary. */
 
 import type { Node } from "#beam/kernel/index.ts";
+import { sumBy } from "#beam/numeric/index.ts";
 import { configStateOf, type SettingSpec } from "#foundation/config/index.ts";
 import { CONFIG_SERVER, readNodeCounter, type SettingValue } from "#foundation/service/index.ts";
 import { stateOn } from "./read-health.ts";
@@ -30,6 +31,6 @@ export function readConfig(nodes: readonly Node[]): ConfigReading {
     return { ...spec, value, staleOn };
   });
   const total = (counter: string): number =>
-    nodes.reduce((sum, node) => sum + readNodeCounter(node, `config.${counter}`), 0);
+    sumBy(nodes, (node) => readNodeCounter(node, `config.${counter}`));
   return { settings, cacheHits: total("cacheHits"), queued: total("queued"), drained: total("drained") };
 }

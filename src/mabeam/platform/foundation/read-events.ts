@@ -1,6 +1,7 @@
 /** The event stores of all nodes as one list, for the Events page and the summary. */
 
 import type { Node } from "#beam/kernel/index.ts";
+import { sumBy } from "#beam/numeric/index.ts";
 import { type EventQuery, readEvents, type StoredEvent } from "#foundation/event-store/index.ts";
 import { readNodeCounter } from "#foundation/service/index.ts";
 
@@ -32,7 +33,7 @@ export function readStoredEvents(
 }
 
 export function readEventTotals(nodes: readonly Node[]): EventTotals {
-  const total = (count: (node: Node) => number): number => nodes.reduce((sum, node) => sum + count(node), 0);
+  const total = (count: (node: Node) => number): number => sumBy(nodes, count);
   const newest = (node: Node): number =>
     readEvents(node, { order: "descending", limit: 1 }).events[0]?.sequence ?? 0;
   const oldest = (node: Node): number => readEvents(node, { limit: 1 }).events[0]?.sequence ?? 1;

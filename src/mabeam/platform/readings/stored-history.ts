@@ -1,6 +1,6 @@
 /** The history of the variables and agents as the event stores tell it, compared with the live state. */
 
-import { groupBy, nodeName } from "#beam/base/index.ts";
+import { nodeName } from "#beam/base/index.ts";
 import type { Node } from "#beam/kernel/index.ts";
 import { type CompactedEvent, readCompactedEvents } from "#foundation/event-store/index.ts";
 import { type VariableValue, variablesOf } from "../../variables/index.ts";
@@ -55,8 +55,8 @@ export function readStoredHistory(nodes: readonly Node[], beforeUs?: number): St
   const hasCrashedSince = ({ node, nodeIncarnation }: NodeEvent & Partial<CompactedEvent>): boolean =>
     beforeUs === undefined && nodeIncarnation !== undefined && answering.get(node) !== nodeIncarnation;
   const stopped = stoppedAgentsIn(events);
-  const bySource = groupBy(events, ({ source }) => source);
-  const stored = groupBy(rebuildHistory(events), ({ variable }) => variable);
+  const bySource = Map.groupBy(events, ({ source }) => source);
+  const stored = Map.groupBy(rebuildHistory(events), ({ variable }) => variable);
   const live = new Map(variablesOf(readTeam(nodes)).map((one) => [one.spec.name, one]));
   const differences: Difference[] = [];
   const variables = [...new Set([...live.keys(), ...stored.keys()])].map((name): StoredVariable => {

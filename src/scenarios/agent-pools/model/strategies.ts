@@ -1,6 +1,6 @@
 /** The four load-balancing strategies, as pure functions of what is known of the agents. */
 
-import { sum } from "#beam/numeric/index.ts";
+import { mean } from "#beam/numeric/index.ts";
 import { type AgentType, PROFILES } from "./agent-types.ts";
 import { JOBS_MAX } from "./directory.ts";
 import type { Strategy } from "./names.ts";
@@ -50,5 +50,5 @@ function costFunction(strategy: Strategy, candidates: readonly Candidate[]): (on
 /** What an agent without a finished job is assumed to have. With 0 it would win every job. */
 export function meanSlowdown(agents: readonly Pick<Candidate, "slowdown">[]): number {
   const known = agents.flatMap(({ slowdown }) => slowdown ?? []);
-  return known.length === 0 ? 1 : sum(known) / known.length;
+  return known.length === 0 ? 1 : mean(known);
 }

@@ -2,7 +2,7 @@
 
 import { createPrng } from "#beam/base/index.ts";
 import { type Context, isTagged } from "#beam/kernel/index.ts";
-import { nextIndex, nextOpenUnit, type UniformSource } from "#beam/numeric/index.ts";
+import { nextIndex, nextOpenUnit, sumBy, type UniformSource } from "#beam/numeric/index.ts";
 import {
   type AgentRole,
   type AgentState,
@@ -112,7 +112,7 @@ function work(
   const round = search.rounds.at(-1);
   if (search.phase === "vote") {
     const measured = shortlistOf(round).map(tryOut);
-    const total = (field: keyof Measurement): number => measured.reduce((sum, one) => sum + one[field], 0);
+    const total = (field: keyof Measurement): number => sumBy(measured, (one) => one[field]);
     const scores = measured.map(({ score }) => score);
     return {
       reply: { kind: "ballot", scores, testRowsRead: total("testRowsRead"), ...baseline(scores.length) },

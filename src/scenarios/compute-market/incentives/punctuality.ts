@@ -3,7 +3,7 @@
  * delivered, and a late audit is paid by the score that it achieved. So the cheapest offer no longer wins by being slow.
  */
 
-import { sum } from "#beam/numeric/index.ts";
+import { mean } from "#beam/numeric/index.ts";
 import type { Contract, Economy } from "../rules/state.ts";
 import { addCapital, earn, fine, isEnforced, isRunning, withIncentives } from "./accounts.ts";
 import type { AuditRecord } from "./state.ts";
@@ -26,7 +26,7 @@ export function deliveryRisk(economy: Economy, agent: string): number {
   const losses = recentAudits(economy, agent).map(({ lateRounds }) =>
     lateRounds === null ? CREDITS_PER_MISSED_AUDIT : CREDITS_PER_LATE_ROUND * lateRounds,
   );
-  return isEnforced(economy, ID) && losses.length > 0 ? Math.round(sum(losses) / losses.length) : 0;
+  return isEnforced(economy, ID) && losses.length > 0 ? Math.round(mean(losses)) : 0;
 }
 
 /** For an audit that has just been closed, and paid if it was delivered. It was due in the round after its award. */

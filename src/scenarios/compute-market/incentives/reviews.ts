@@ -8,7 +8,7 @@
  * agreed loss. That is the median, which a minority cannot move, and a score that differs from the majority's is fined.
  */
 
-import { lowerMedian, sum } from "#beam/numeric/index.ts";
+import { lowerMedian, mean } from "#beam/numeric/index.ts";
 import { BUGS, type Bugs } from "../names.ts";
 import type { Economy } from "../rules/state.ts";
 import { SAMPLE_ROWS } from "../rules/value.ts";
@@ -51,7 +51,7 @@ function payByScore(before: Economy, { owner, teamLoss }: Review, answers: reado
   const id = "collusion_resistance";
   const losses = answers.flatMap(({ loss }) => loss ?? []);
   if (!isRunning(before, id) || losses.length < SCORES_MIN) return before;
-  const agreed = isEnforced(before, id) ? lowerMedian(losses) : sum(losses) / losses.length;
+  const agreed = isEnforced(before, id) ? lowerMedian(losses) : mean(losses);
   const bonus = Math.round((BONUS_MAX * (teamLoss - agreed)) / Math.max(1, teamLoss + agreed));
   const paid = transfer(before, id, owner, bonus);
   const dissenters = answers.filter(({ loss }) => loss !== null && loss !== agreed);

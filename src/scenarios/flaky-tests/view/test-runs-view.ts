@@ -1,6 +1,6 @@
 /** The newest runs and the totals of the test that sleeps, and of the one that waits for a message. */
 
-import { sum } from "#beam/numeric/index.ts";
+import { mean } from "#beam/numeric/index.ts";
 import type { LiveView } from "#worker/live-view.ts";
 import { sleepsIn, TESTS_KEPT, testerOf } from "../model/tester.ts";
 
@@ -26,7 +26,7 @@ export function createTestRunsView(): LiveView<"test-runs"> {
     render: ({ world }) => ({
       variants: (world.scenario.id === "true-tests" ? world.nodes.slice(0, 2) : []).map((node): Variant => {
         const { tests = 0, failed = 0, tookUs = [], plan } = testerOf(node) ?? {};
-        const meanUs = tests === 0 ? null : Math.round(sum(tookUs) / tookUs.length);
+        const meanUs = tests === 0 ? null : Math.round(mean(tookUs));
         const readyUs =
           typeof plan?.sleepUs === "number" ? sleepsIn(world).readyUs : tookUs.slice(-TESTS_KEPT);
         return { tests, failed, meanUs, readyUs };

@@ -1,6 +1,6 @@
 /** What the picture of Raft's messages says: the label of each message, and the sentences of a step. */
 
-import { groupBy, listed } from "#beam/base/index.ts";
+import { listed } from "#beam/base/index.ts";
 import { counted } from "#dashboard/parts/widgets/words.ts";
 import type { Position, ProtocolData, ProtocolMessage, ServerStep } from "../view/protocol-assigns.ts";
 
@@ -45,7 +45,7 @@ export function electionTextOf({ raft, rows }: ProtocolData): string | undefined
 
 /** The caption of the present step. Empty between two steps. Servers that do the same at one instant share a sentence. */
 export function stepTextOf(data: ProtocolData): string {
-  const deeds = [...groupBy(data.steps, (step) => deedsOf(data, step).join()).values()].map((steps) => {
+  const deeds = [...Map.groupBy(data.steps, (step) => deedsOf(data, step).join()).values()].map((steps) => {
     const [names, parts] = [listed(steps.map(({ server }) => server)), deedsOf(data, steps[0] as ServerStep)];
     return steps.length > 1
       ? `Each of ${names} ${parts.join(". Each ")}.`

@@ -1,6 +1,6 @@
 /** Plans the jobs that criteria need, and turns their readings into verdicts. */
 
-import { median, sum } from "#beam/numeric/index.ts";
+import { mean, median, sum } from "#beam/numeric/index.ts";
 import type { Combination, Configuration, Criterion, Readings, Target } from "../criteria/criterion.ts";
 import { parametersOf } from "./configuration.ts";
 import type { Job } from "./job.ts";
@@ -67,7 +67,7 @@ function combine(how: Combination, values: readonly number[]): number | null {
   if (how === "median") return median(values);
   if (how === "min") return Math.min(...values);
   if (how === "max") return Math.max(...values);
-  return how === "sum" ? sum(values) : sum(values) / values.length;
+  return how === "sum" ? sum(values) : mean(values);
 }
 
 export function meets(value: number, { comparison, value: limit }: Target): boolean {

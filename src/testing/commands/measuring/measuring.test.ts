@@ -1,6 +1,7 @@
 import { describe, expect, test } from "vitest";
+import { mean } from "#beam/numeric/index.ts";
 import { measurePairs, undisturbed } from "./pairs.ts";
-import { geometricMean, meanOf, medianOf, quantileOf, quartilesOf, spreadOf } from "./statistics.ts";
+import { geometricMean, medianOf, quantileOf, quartilesOf, spreadOf } from "./statistics.ts";
 import { markdownRow, markdownTable, renderTable } from "./table.ts";
 
 describe("pairs", () => {
@@ -46,12 +47,12 @@ describe("statistics", () => {
   });
 
   test("means are arithmetic for values and geometric for ratios", () => {
-    expect(meanOf([1, 2, 6])).toBe(3);
+    expect(mean([1, 2, 6])).toBe(3);
     expect(geometricMean([4, 0.25, 8])).toBeCloseTo(2);
   });
 
   test("no values give no figure", () => {
-    for (const figure of [quantileOf([], 0.95), medianOf([]), meanOf([]), geometricMean([])])
+    for (const figure of [quantileOf([], 0.95), medianOf([]), mean([]), geometricMean([])])
       expect(figure).toBeNaN();
   });
 });

@@ -1,6 +1,6 @@
 /** The statistics of all benchmarks. Values may be infinite, as for a request that failed. Of no values, each gives NaN. */
 
-import { sum } from "#beam/numeric/index.ts";
+import { mean } from "#beam/numeric/index.ts";
 
 /** The nearest-rank quantile, which is always one of the values. */
 export function quantileOf(values: readonly number[], share: number): number {
@@ -33,11 +33,7 @@ export function spreadOf(values: readonly number[]): Spread {
   return { median: medianOf(values), low: quantileOf(values, 0), high: highestOf(values) };
 }
 
-export function meanOf(values: readonly number[]): number {
-  return sum(values) / values.length;
-}
-
 /** The mean of ratios: twice as fast here and half as fast there make 1. */
 export function geometricMean(ratios: readonly number[]): number {
-  return Math.exp(meanOf(ratios.map(Math.log)));
+  return Math.exp(mean(ratios.map(Math.log)));
 }

@@ -1,5 +1,6 @@
 /** The slides of a deck. Each keeps all that its author put on it, and is split only if that does not fit in the smallest type. */
 
+import { sum } from "#beam/numeric/index.ts";
 import type { Block, Chapter, DeckPage, Inline, Prose } from "../../model/chapter.ts";
 import { partsIn } from "../../model/contents.ts";
 import { wordsOf } from "../../model/prose.ts";
@@ -19,8 +20,6 @@ const NOTHING = { notes: [], terms: [] };
 function countTextRows(text: string, columns: number): number {
   return Math.max(1, Math.ceil((text.length + (text.match(WIDE_LETTER)?.length ?? 0)) / columns));
 }
-
-const sum = (numbers: readonly number[]): number => numbers.reduce((total, number) => total + number, 0);
 
 /** It is an estimate, so that a slide has the same address on every screen. */
 function countRows(block: Block): number {

@@ -7,7 +7,6 @@
  * The words that introduce a list or a table also stand above it. A block `::: notes` belongs to the exhibit above it, as in Pandoc.
  */
 
-import { groupBy } from "#beam/base/index.ts";
 import type { Block, Chapter, Inline, PredictionBlock, Prose } from "../../model/chapter.ts";
 import { partsIn, passagesOf } from "../../model/contents.ts";
 import { OPTIONAL_SECTIONS } from "../../model/progress.ts";
@@ -255,7 +254,7 @@ function splitList(list: List, count: CountWords): readonly List[] {
     above += words;
     return { item, index, piece: Math.floor(Math.min(total - 1, above - words / 2) / share) };
   });
-  return Array.from(groupBy(placed, ({ piece }) => piece).values(), (entries) => ({
+  return Array.from(Map.groupBy(placed, ({ piece }) => piece).values(), (entries) => ({
     ...list,
     ...(list.isOrdered && { start: (list.start ?? 1) + (entries[0]?.index ?? 0) }),
     items: entries.map(({ item }) => item),

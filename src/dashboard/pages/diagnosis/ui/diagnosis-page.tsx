@@ -1,7 +1,7 @@
 /** The Diagnosis page: the picture of a user's Elixir project, the roadmap's metrics, and all findings. */
 
 import { memo, type ReactNode, useMemo, useState, useSyncExternalStore } from "react";
-import { groupBy, percentText } from "#beam/base/index.ts";
+import { percentText } from "#beam/base/index.ts";
 import type {
   Diagnosis,
   Finding,
@@ -264,7 +264,7 @@ interface Openers {
 
 function FindingList(props: Openers & { readonly findings: readonly Finding[] }): ReactNode {
   const { findings, ...openers } = props;
-  return [...groupBy(findings, ({ kind }) => kind)].map(([kind, rows]) => (
+  return [...Map.groupBy(findings, ({ kind }) => kind)].map(([kind, rows]) => (
     <Card key={kind} title={TITLES[kind]} hint={counted(rows.length, "finding")}>
       <Rows rows={rows.slice(0, UNFOLDED_MAX)} {...openers} />
       {rows.length > UNFOLDED_MAX && (

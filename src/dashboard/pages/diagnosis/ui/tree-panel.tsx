@@ -1,7 +1,6 @@
 /** The supervision tree of a diagnosis, with the hottest server and the calls that wait in its mailbox. */
 
 import type { ReactNode } from "react";
-import { groupBy } from "#beam/base/index.ts";
 import type { ServerLoad } from "#elixir/diagnosis/report.ts";
 import type { Point } from "../../../parts/picture/geometry.ts";
 import { Link } from "../../../parts/picture/links.tsx";
@@ -279,7 +278,7 @@ export function layOutTree(
   last?: number,
 ): { readonly roots: readonly PlacedEntry[]; readonly columns: number } {
   const parents = parentsOf(entries);
-  const below = groupBy([...entries.keys()], (index) => parents[index] ?? TOP);
+  const below = Map.groupBy(entries.keys(), (index) => parents[index] ?? TOP);
   const pathTo = (index: number): number[] => (index < 0 ? [] : [...pathTo(parents[index] ?? TOP), index]);
   const sizes = entries.map(() => 1);
   for (const index of [...entries.keys()].reverse())

@@ -6,7 +6,7 @@ import type { InputNote } from "#analysis/run/input-note.ts";
 import { isScripted } from "#analysis/run/input-note.ts";
 import { type Holding, isVoluntary, NAMES_MAX } from "#analysis/run/ownership-log.ts";
 import type { Run } from "#analysis/run/run.ts";
-import { groupBy, labelNode, nodeName } from "#beam/base/index.ts";
+import { labelNode, nodeName } from "#beam/base/index.ts";
 import { formatTerm, type Node, type Pid, type Term } from "#beam/kernel/index.ts";
 import { isSupervisor, PARTITION_SUFFIX } from "#beam/otp/index.ts";
 import { isRuntimeProcess } from "#beam/world/process-name.ts";
@@ -41,7 +41,9 @@ const NEIGHBOURS_MAX = 5;
 /** Names that lose their holders within this time are shown together. */
 const TOGETHER_US = 1_000_000;
 
-const entriesOn = createNodeReading((node) => groupBy(readRegistry(node)?.entries ?? [], ({ key }) => key));
+const entriesOn = createNodeReading((node) =>
+  Map.groupBy(readRegistry(node)?.entries ?? [], ({ key }) => key),
+);
 
 function entryOn(node: Node | undefined, { kind, registry, key }: RecordedName): RegistryEntry | undefined {
   if (node === undefined || kind !== "platform") return undefined;
@@ -77,7 +79,7 @@ function answersOf(name: RecordedName, world: World): ChosenName["answers"] {
       ? world.scenario.nameTables !== undefined
       : backendOn(node, world)?.active === "replicated" ||
         (holders.length > 1 && holders.some((pid) => pid.node === node.index));
-  const byAnswer = groupBy(
+  const byAnswer = Map.groupBy(
     clusterNodes(world).filter((node) => node.up && isAsked(node)),
     (node) => {
       const pid = lookUp(node, name, world);
@@ -187,7 +189,7 @@ function placesOf(name: RecordedName): readonly { readonly node: number; readonl
   const holders = holdersOf(name);
   if (holders.length > 0)
     return Array.from(
-      groupBy(holders, ({ node }) => node),
+      Map.groupBy(holders, ({ node }) => node),
       ([node, [pid = null]]) => ({ node, pid }),
     );
   const last = name.holdings.reduce((a, b) => ((b.end?.step ?? 0) >= (a.end?.step ?? 0) ? b : a));
@@ -210,14 +212,14 @@ function groupByNode(
   const { outsideNode } = world.scenario;
   const sorted = names.toSorted((a, b) => Number(isTakenInTurn(a)) - Number(isTakenInTurn(b)));
   const places = sorted.flatMap((name) => placesOf(name).map((place) => ({ name, ...place })));
-  const rows = Array.from(groupBy(places, ({ node }) => node))
+  const rows = Array.from(Map.groupBy(places, ({ node }) => node))
     .sort(([a], [b]) => a - b)
     .filter(
       ([node, all], at) =>
         all.some(({ name }) => name === chosen) || (at < count && (!isSummary || node !== outsideNode)),
     );
   const each = LANES.inLine * Math.ceil(count / rows.length / LANES.inLine);
-  const byLabel = groupBy(names, ({ label }) => label);
+  const byLabel = Map.groupBy(names, ({ label }) => label);
   const isDistinct = (name: RecordedName): boolean =>
     name.isClusterWide || (byLabel.get(name.label)?.length === 1 && !isTakenInTurn(name));
   const hidesRepeated = isSummary && rows.length > 1 && names.some(({ isClusterWide }) => isClusterWide);

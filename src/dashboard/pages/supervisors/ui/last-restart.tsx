@@ -1,7 +1,7 @@
 /** The last restart as numbered steps in the part of the tree that it touched, and in full sentences. */
 import type { ReactNode } from "react";
 import { formatExactSeconds } from "#analysis/figures/numbers.ts";
-import { groupBy, listed } from "#beam/base/index.ts";
+import { listed } from "#beam/base/index.ts";
 import type { Failover, Restart } from "#worker/assigns/supervision.ts";
 import type { SupervisionAssigns } from "#worker/assigns/views.ts";
 import type { PageProps } from "../../../page.ts";
@@ -60,7 +60,7 @@ function partAround(
   const parent = (id: string): string | null =>
     (rows[id] ?? exited.get(id) ?? { parent: parentOf(id) }).parent;
   // A temporary child leaves the tree when it exits.
-  const children = groupBy(
+  const children = Map.groupBy(
     [...new Set([...order, ...loose.filter((id) => !rows[id]?.isIncidental), ...affected])],
     parent,
   );

@@ -1,6 +1,6 @@
 /** The cards below the picture: the subject's name in the registry, and what it does and what its crash would do. */
 import type { ReactNode } from "react";
-import { groupBy, listedUpTo } from "#beam/base/index.ts";
+import { listedUpTo } from "#beam/base/index.ts";
 import type { NameLane } from "#worker/assigns/registry.ts";
 import type { PageProps } from "../../../page.ts";
 import { Card } from "../../../parts/page.tsx";
@@ -34,7 +34,7 @@ export function SubjectCards({
   };
   // After a kill there is no forecast, and the card tells what happened instead.
   const exit = focus?.exit ? undefined : crash?.exited.find((one) => one.id === id);
-  const relations = groupBy(isSelected ? (focus?.relations ?? []) : [], ({ kind }) => kind);
+  const relations = Map.groupBy(isSelected ? (focus?.relations ?? []) : [], ({ kind }) => kind);
   return (
     <div className="supervisors-side">
       {label !== undefined && (

@@ -3,7 +3,7 @@
 import { writeCount, writeValue } from "#analysis/application/change-text.ts";
 import { FIELD, type PictureCell, type PictureRow } from "#analysis/application/states.ts";
 import type { ClusterPictureData } from "#analysis/cluster/picture-data.ts";
-import { groupBy, listedUpTo } from "#beam/base/index.ts";
+import { listedUpTo } from "#beam/base/index.ts";
 import type { StateField } from "#beam/world/state-field.ts";
 
 /** An estimate for the typeface at 13 px. Cells are narrow, so one width for all characters would waste too much. */
@@ -74,7 +74,7 @@ export function describeApplication(rows: readonly PictureRow[], { nodes }: Clus
         ? []
         : { node, text: `${listCellTexts(cell)[0]}${cell.isChanged ? " (new)" : ""}` },
     );
-    const states = [...groupBy(texts, ({ text }) => text)].map(
+    const states = [...Map.groupBy(texts, ({ text }) => text)].map(
       ([text, all]) =>
         `${text} on ${listedUpTo(
           3,

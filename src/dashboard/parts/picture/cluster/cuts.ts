@@ -3,7 +3,7 @@
 import { partitionOf } from "#analysis/cluster/partition.ts";
 import type { ClusterPictureData } from "#analysis/cluster/picture-data.ts";
 import { nodeName } from "#beam/base/index.ts";
-import { sum } from "#beam/numeric/index.ts";
+import { mean } from "#beam/numeric/index.ts";
 import type { Action } from "#worker/protocol.ts";
 import type { Point } from "../geometry.ts";
 import { type Segment, segmentsCross, turn } from "../segments.ts";
@@ -33,7 +33,7 @@ export function sidesOf(count: number, cuts: Cuts): Sides {
       [...reached.flat(), node].sort((a, b) => a - b),
     ];
   }
-  const middleOf = (side: readonly number[]): number => sum(side) / side.length;
+  const middleOf = (side: readonly number[]): number => mean(side);
   return sides.toSorted((a, b) => middleOf(a) - middleOf(b) || b.length - a.length);
 }
 

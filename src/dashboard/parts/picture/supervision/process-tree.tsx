@@ -5,7 +5,7 @@
  * Invariant: the focus stays on the tree and `aria-activedescendant` names the item, so items may vanish under it.
  */
 import { type KeyboardEvent, type ReactNode, useId, useMemo, useRef, useState } from "react";
-import { groupBy, listedUpTo } from "#beam/base/index.ts";
+import { listedUpTo } from "#beam/base/index.ts";
 import type { Relation } from "#worker/assigns/supervision.ts";
 import type { SupervisionAssigns } from "#worker/assigns/views.ts";
 import { Button } from "../../widgets/button.tsx";
@@ -181,7 +181,7 @@ function Legend({
           </span>
         ))}
       {Array.from(
-        groupBy(named, ({ kind }) => kind),
+        Map.groupBy(named, ({ kind }) => kind),
         ([kind, others]) => (
           <p key={kind} aria-hidden="true">{`${RELATION_WORDS[kind]} ${listedUpTo(
             3,

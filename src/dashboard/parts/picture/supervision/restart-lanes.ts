@@ -1,7 +1,7 @@
 /** A restart as one lifeline per process, with numbered marks and the reason for each, and as one sentence. */
 
 import { formatExactSeconds } from "#analysis/figures/numbers.ts";
-import { groupBy, listed, pluralize } from "#beam/base/index.ts";
+import { listed, pluralize } from "#beam/base/index.ts";
 import type { Restart, RestartStep } from "#worker/assigns/supervision.ts";
 import { formatDuration } from "../../widgets/format.ts";
 import type { TopicOutcome } from "../topic.tsx";
@@ -51,7 +51,7 @@ const isEnd = ({ kind }: RestartStep): boolean => kind !== "restarted" && kind !
 
 export function lanesOf(processes: readonly TreeProcess[], restart: Restart | null): readonly Lane[] {
   const steps = restart?.steps ?? [];
-  const byRow = groupBy(steps, ({ row }) => row);
+  const byRow = Map.groupBy(steps, ({ row }) => row);
   // A process that is restarted several times shows its first end and its last start.
   const marks = steps.filter((step) => {
     const own = byRow.get(step.row) ?? [];

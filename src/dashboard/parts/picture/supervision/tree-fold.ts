@@ -1,6 +1,5 @@
 /** Chooses which of a node's processes the picture draws, and folds the others into counts. */
 
-import { groupBy } from "#beam/base/index.ts";
 import { EVALUATOR_LABEL } from "#beam/world/console.ts";
 import type { SupervisionAssigns } from "#worker/assigns/views.ts";
 import { formatCount } from "../../widgets/format.ts";
@@ -212,7 +211,7 @@ const idInLabel = (label: string): string | undefined => /^[A-Z][\w.]{15,} "?(\w
 function folderOf(assigns: SupervisionAssigns, entries: readonly Entry[], options: FoldOptions) {
   const { node, subject, isCompact } = options;
   const byId = new Map<string | null | undefined, Entry>(entries.map((entry) => [entry.id, entry]));
-  const below = groupBy(entries, ({ parent }) => parent);
+  const below = Map.groupBy(entries, ({ parent }) => parent);
   const countBelow = descendantCounter(below);
   // In columns, the restart reaches the process from below, so its siblings stand above it. Dynamic children have no order to keep.
   const lastId = options.countLines && findDelegatedRestart(assigns, options)?.row;
@@ -261,7 +260,9 @@ function listContext(entries: readonly Entry[], drawn: ReadonlySet<Entry>): Entr
   const others = entries
     .filter((entry) => open.has(entry.parent) && !drawn.has(entry))
     .sort((a, b) => Number(!a.childCount) - Number(!b.childCount));
-  return [...groupBy(others, ({ parent }) => parent).values()].flatMap((some) => some.slice(0, CONTEXT_MAX));
+  return [...Map.groupBy(others, ({ parent }) => parent).values()].flatMap((some) =>
+    some.slice(0, CONTEXT_MAX),
+  );
 }
 
 export function foldTree(assigns: SupervisionAssigns, options: FoldOptions): readonly TreeItem[] {
