@@ -1,9 +1,9 @@
-// How the page is built, served and tested.
+// How the page is built and served. vitest.config.ts extends this.
 //
 // Invariants: every address in dist/ is relative, so the folder works from any sub-path of any static server;
 // dist/.vite/manifest.json exists, because e2e/app/start-up.spec.ts finds the page's chunks in it.
 import react from "@vitejs/plugin-react";
-import { defineConfig } from "vitest/config";
+import { defineConfig } from "vite";
 import manifest from "./package.json" with { type: "json" };
 import * as outlines from "./src/catalog/outlines.ts";
 import { DEFAULT_SCENARIO } from "./src/catalog/provided.ts";
@@ -35,25 +35,12 @@ import { firstScreen } from "./tools/first-screen/plugin.mjs";
 import { chapters } from "./tools/generate/chapters.mjs";
 import { manual } from "./tools/manual/plugin.mjs";
 import { tsconfig } from "./tools/project.mjs";
-import { TestOrder, testProjects } from "./tools/test/test-projects.mjs";
 
 /** Inlining constants saves about 1 kB and is about 5% faster in Firefox. */
 const optimization = { inlineConst: { mode: "all" } } as const;
 
 /** Timing advice depends on how busy the machine is, and counts the builds of workers as time spent in a plugin. */
 const checks = { bundlerTimings: false };
-
-const testOptions = {
-  sequence: { sequencer: TestOrder },
-  // Plugins make some modules from other files, whose changes this cache would miss.
-  fsModuleCache: false,
-  // Generous timeouts, so that a slow machine does not fail a test.
-  testTimeout: 120_000,
-  hookTimeout: 120_000,
-  setupFiles: ["./src/testing/testkit/setup.ts"],
-  // The default leaves one core unused, which is half of a small machine.
-  maxWorkers: "100%",
-};
 
 export default defineConfig(({ isSsrBuild, mode }) => ({
   base: "./",
@@ -126,9 +113,5 @@ export default defineConfig(({ isSsrBuild, mode }) => ({
     },
     // Compressing every chunk takes time, and the budgets report the sizes that matter.
     reportCompressedSize: false,
-  },
-  test: {
-    projects: mode === "test" ? testProjects() : [],
-    ...testOptions,
   },
 }));

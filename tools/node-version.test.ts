@@ -19,7 +19,7 @@ it.each([
   ["tools/test/test.mjs", "25.9.0"],
 ])("%s refuses Node %s before it does anything", (launcher, version) => {
   const pretend = `data:text/javascript,Object.defineProperty(process.versions,"node",{value:"${version}"})`;
-  const args = ["--import", pretend, launcher, "--stage", "lint"];
+  const args = ["--import", pretend, launcher];
   const env = { ...process.env, PORT: "none" };
   expect(spawnSync(process.execPath, args, { encoding: "utf8", env })).toMatchObject({
     status: 1,

@@ -1,3 +1,4 @@
+// @module-tag slow
 // The npm scripts, and the lists behind `npm run bench` and `npm run generate`.
 import { spawnSync } from "node:child_process";
 import { existsSync, globSync, readFileSync } from "node:fs";

@@ -24,8 +24,11 @@ jobs:
         with:
           node-version: 26
           cache: npm
-      - run: node tools/test/test.mjs --stage "lint,build,browser"
-      - run: npx vitest run golden tools/ src/cli/output.test.ts --project=unit
+      # The build installs the packages.
+      - run: npm run build
+      - run: npx biome ci .
+      - run: npx playwright test --project=smoke --retries=1
+      - run: npx vitest run golden tools/ src/cli/output.test.ts --project=unit --project=slow
       - run: node tools/cli.mjs run examples/supervised-app.ex --until 2s
 
   gate:

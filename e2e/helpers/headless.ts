@@ -2,7 +2,8 @@
 
 import { execFileSync } from "node:child_process";
 import { fileURLToPath } from "node:url";
-import { nodeCommand } from "../../tools/test/test-node.mjs";
+import { bundleFolder } from "../../src/testing/testkit/binary.ts";
+import { nodeCommand } from "../../tools/project.mjs";
 
 const root = fileURLToPath(new URL("../..", import.meta.url));
 
@@ -10,6 +11,7 @@ const root = fileURLToPath(new URL("../..", import.meta.url));
 export function headless(...args: readonly string[]): Record<string, unknown> {
   const output = execFileSync(...nodeCommand(["tools/cli.mjs", ...args, "--json"]), {
     cwd: root,
+    env: { ...process.env, MABEAM_BUNDLE: bundleFolder() },
     encoding: "utf8",
   });
   return JSON.parse(output.trim().split("\n").at(-1) ?? "{}") as Record<string, unknown>;

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { describe, expect, it } from "vitest";
 import { outcomesOf } from "#analysis/run/input-outcomes.ts";
 import { readAgentStates } from "#mabeam/platform/index.ts";

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { describe, expect, it } from "vitest";
 import { proposalAt } from "#analysis/campaign/proposal.ts";
 import { readProposals, summarizePlatform } from "#mabeam/platform/index.ts";

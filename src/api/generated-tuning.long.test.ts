@@ -1,3 +1,4 @@
+// @module-tag gate
 // Generated live tuning problems. That tuning does no harm holds for every seed; how often it gains is the benchmark's figure.
 
 import { expect, test } from "vitest";

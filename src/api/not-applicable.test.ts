@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { expect, it } from "vitest";
 import { type RunOptions, runScenario } from "../index.ts";
 

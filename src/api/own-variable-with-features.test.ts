@@ -1,3 +1,4 @@
+// @module-tag slow
 // A user's variable beside the built-in features that watch or limit trials and proposals.
 
 import { expect, test } from "vitest";

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { describe, expect, it } from "vitest";
 import { storedEventRow } from "#dashboard/pages/events/view/events-extension.ts";
 import { readHealth, readServices, readStoredEvents } from "#mabeam/platform/index.ts";

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { describe, expect, it } from "vitest";
 import { readTeam } from "#mabeam/platform/index.ts";
 import { PROTOCOLS } from "#mabeam/protocols/index.ts";

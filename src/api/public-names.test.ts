@@ -1,3 +1,4 @@
+// @module-tag slow
 /** The public names are a promise to users: none may vanish, and each has an example that runs. */
 
 import assert from "node:assert";

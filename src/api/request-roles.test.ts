@@ -1,3 +1,4 @@
+// @module-tag slow
 // The roles of a feature's metrics: what is refused, and how requests are counted.
 
 import { expect, test } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag slow
 // The tuning loop, through plans and users' features. Further cases are in tuning-*.long.test.ts.
 
 import { expect, test } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag slow
 // The action registry: what scenarios declare, and an action that no shared file knows.
 
 import { describe, expect, it } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag slowest
 // Checkers can be captured and restored together with their world, in every scenario.
 
 import { expect, test } from "vitest";

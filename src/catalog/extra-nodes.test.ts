@@ -1,3 +1,4 @@
+// @module-tag slow
 // The pages of all features in a healthy run with two extra nodes, which are no members of the platform.
 
 import { expect, test } from "vitest";

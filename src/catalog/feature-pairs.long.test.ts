@@ -1,3 +1,4 @@
+// @module-tag slowest
 /** Any two features either run together and both do their work, or are refused with a reason. */
 
 import { readFileSync } from "node:fs";

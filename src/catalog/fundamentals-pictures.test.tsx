@@ -1,4 +1,5 @@
 // @vitest-environment happy-dom
+// @module-tag slow
 // The pictures of the OTP and resilience scenarios against real runs: what they say before and after their button, and under
 // faults that the button does not make. They share one file, because loading the pages costs more than the runs.
 

@@ -1,3 +1,4 @@
+// @module-tag gate
 // The golden trace of each preset, exactly as the gallery opens it.
 // `npm run generate -- golden` rewrites the files; commit a difference only if you know what caused it.
 

@@ -1,3 +1,4 @@
+// @module-tag slowest
 // The golden trace of each scenario.
 // `npm run generate -- golden` rewrites the files; commit a difference only if you know what caused it.
 

@@ -1,3 +1,5 @@
+// @module-tag slowest
+// @module-tag slow
 // One short seed of random faults in every scenario; `npm run test:full` runs a whole campaign.
 
 import { expect, it } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag slow
 // The results that runs offer. Their ids are public: users' chapters and scripts name them.
 
 import Papa from "papaparse";

@@ -1,3 +1,4 @@
+// @module-tag slowest
 // A run that is resumed in a new worker equals a replay, in every scenario and with random faults.
 
 import { expect, test } from "vitest";

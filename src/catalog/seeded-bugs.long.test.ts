@@ -1,3 +1,4 @@
+// @module-tag slowest
 // Every seeded bug is found by the checker that is there for it, among random faults. The same run shows that the
 // checker's violation survives time travel, and that checking incrementally misses nothing.
 

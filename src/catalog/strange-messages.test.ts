@@ -1,3 +1,5 @@
+// @module-tag slowest
+// @module-tag slow
 // Sends nonsense messages to every process of every scenario. A process may ignore them or crash, but the simulator must keep running.
 
 import { expect, it } from "vitest";

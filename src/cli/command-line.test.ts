@@ -1,3 +1,4 @@
+// @module-tag slow
 /** What the command line accepts and refuses, through `main`. */
 
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";

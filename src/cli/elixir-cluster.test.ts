@@ -1,3 +1,4 @@
+// @module-tag slow
 /** What the commands give a new run of Elixir source, and the options that cluster libraries' tests rely on. */
 
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";

@@ -1,3 +1,4 @@
+// @module-tag gate
 // Live variables that mislead a comparison of nodes, and surges of the serving traffic, through the real command.
 
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";

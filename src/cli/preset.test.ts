@@ -1,3 +1,4 @@
+// @module-tag slow
 // `--preset` on the command line.
 
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";

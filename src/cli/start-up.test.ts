@@ -1,3 +1,4 @@
+// @module-tag slow
 // What the real command loads before it answers. Loading is most of the time of a short command.
 
 import { readFileSync } from "node:fs";

@@ -1,3 +1,4 @@
+// @module-tag elixir
 // The two caches that agents tune by live metrics, through the real command.
 
 import { execFileSync } from "node:child_process";

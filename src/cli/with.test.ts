@@ -1,3 +1,4 @@
+// @module-tag slow
 // `--with` in the commands that name a run.
 
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";

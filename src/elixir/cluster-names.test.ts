@@ -1,3 +1,4 @@
+// @module-tag slow
 /** `:global` and `:pg` on three nodes, through partitions and crashes. */
 
 import { describe, expect, it } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag slow
 /** The library compiles its functions on first use, so a mistake in one would otherwise wait for a user to find it. */
 
 import { expect, it } from "vitest";

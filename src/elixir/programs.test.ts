@@ -1,3 +1,4 @@
+// @module-tag slow
 /** Every script in `programs/` prints what the real Elixir printed for it. */
 
 import { expect, it } from "vitest";

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { describe, expect, test } from "vitest";
 import { openRun } from "#testing/testkit/sim/open-run.ts";
 import { Driver } from "./driver.ts";

@@ -1,3 +1,4 @@
+// @module-tag slow
 // An experiment's result depends only on its plan, whatever the number, speed and crashes of the pool workers.
 
 import { readFileSync } from "node:fs";

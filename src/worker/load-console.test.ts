@@ -1,3 +1,4 @@
+// @module-tag slow
 // The console as hosts use it: entries are inputs, and the transcript is read from the nodes.
 
 import { beforeAll, describe, expect, test } from "vitest";

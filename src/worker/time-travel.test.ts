@@ -1,3 +1,4 @@
+// @module-tag slow
 // Time-travel commands as a user gives them: their effects, and their messages when refused.
 
 import { describe, expect, test } from "vitest";

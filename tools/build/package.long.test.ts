@@ -1,3 +1,4 @@
+// @module-tag slowest
 // The package as a user gets it: installed in an empty folder, from a git URL and from a tarball.
 // Both come from a copy of the working tree, so this checkout's dist/ and lib/ stay as they are.
 import { execFile, spawn } from "node:child_process";

@@ -1,3 +1,4 @@
+// @module-tag slowest
 // Runs the `mabeam` commands in the code blocks of the README and the manual, and the JSON examples of file formats.
 // Runs are shortened, and benchmarks only have their options checked. `package.long.test.ts` covers installing and
 // serving, and the tests in src/api the JavaScript examples.

@@ -1,3 +1,4 @@
+// @module-tag slow
 // What the gallery lists is called a scenario. The former word "topic" stays off the screen, the help texts and the manual.
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";

@@ -1,16 +1,15 @@
-// Chooses the tests of the full suite that the gate runs too, because their folder has changed.
+// Chooses the tests of the full suite that the gate runs too, because their folder has changed. The runners' `--changed`
+// follows imports: through the catalog, one line in a scenario would choose half of the long tests, and the docs none.
 import { spawnSync } from "node:child_process";
 import { posix } from "node:path";
-import { scenarioFolderOf, scenarioFolders } from "../generate/scenario-folders.mjs";
+import { scenarioFolderOf } from "../generate/scenario-folders.mjs";
 import { root } from "../project.mjs";
 
 /**
  * The files that differ from the last commit shared with `since`, committed or not. The default is the branch's upstream,
  * or else the remote's default branch, or else HEAD. Throws if git does not know `since`.
  *
- * @param {string | undefined} since
- * @param {string} [checkout]
- * @returns {string[]}
+ * @type {(since: string | undefined, checkout?: string) => string[]}
  */
 export function changedFiles(since, checkout = root) {
   /** @type {(...args: string[]) => string} */
@@ -33,10 +32,12 @@ export function changedFiles(since, checkout = root) {
  */
 export function affectedTests(changed, tests) {
   const folders = new Set(changed.filter((file) => !/\.(test|spec)\.\w+$/.test(file)).map(folderOf));
-  return tests.filter((test) => {
-    const folder = test.startsWith("e2e/") ? topicOfSpec(test) : folderOf(test);
-    return changed.includes(test) || (folder !== undefined && folders.has(folder));
-  });
+  /** The name of a scenario's spec begins with that of its folder. @type {(test: string) => boolean} */
+  const isInChangedFolder = (test) =>
+    test.startsWith("e2e/")
+      ? [...folders].some((id) => test.startsWith(`e2e/scenarios/${id}`))
+      : folders.has(folderOf(test));
+  return tests.filter((test) => changed.includes(test) || isInChangedFolder(test));
 }
 
 /**
@@ -48,31 +49,16 @@ const SUBJECTS = [
   ["tools/manual", /^docs\//],
   ["src/mabeam/platform", /^src\/mabeam\/(agents|tuning)\//],
   ["src/course/chapters", /^src\/(cli\/chapter|worker\/program)\//],
-  ["src/course/labs", /^src\/(worker|api\/user-code|cli)\/labs\//],
+  ["src/course/labs", /^src\/(analysis|worker|api\/user-code|cli)\/labs\//],
 ];
 
 /**
- * A subject's main folder, a topic's id, or a folder at most three levels deep, or four in the dashboard.
+ * A subject's main folder, a scenario folder's name, or a folder at most three levels deep, or four in the dashboard.
  *
  * @type {(file: string) => string}
  */
 function folderOf(file) {
-  return (
-    SUBJECTS.find(([, files]) => files.test(file))?.[0] ??
-    scenarioFolderOf(file) ??
-    posix
-      .dirname(file)
-      .split("/")
-      .slice(0, file.startsWith("src/dashboard/") ? 4 : 3)
-      .join("/")
-  );
-}
-
-/**
- * The name of a spec in e2e/scenarios/ begins with the id of its topic.
- *
- * @type {(spec: string) => string | undefined}
- */
-function topicOfSpec(spec) {
-  return [...scenarioFolders().keys()].find((id) => spec.startsWith(`e2e/scenarios/${id}`));
+  const depth = file.startsWith("src/dashboard/") ? 4 : 3;
+  const folder = posix.dirname(file).split("/").slice(0, depth).join("/");
+  return SUBJECTS.find(([, files]) => files.test(file))?.[0] ?? scenarioFolderOf(file) ?? folder;
 }

@@ -1,11 +1,8 @@
 // `npm run soak`: further seeds and the statistical claims, for as long as asked. The gate runs fixed seeds only.
-import { closeSync, mkdtempSync, openSync, readFileSync, rmSync } from "node:fs";
-import { availableParallelism, tmpdir } from "node:os";
-import { join } from "node:path";
+import { availableParallelism } from "node:os";
 import { parseArgs } from "node:util";
 import { cachedCliBundle } from "../build/node-bundle.mjs";
 import { ensureInstalled } from "../install.mjs";
-import { soakJobs } from "./soak-jobs.mjs";
 import { runSoak, SEED_MAX } from "./soak-runner.mjs";
 
 const USAGE = `usage: npm run soak -- --from SEED [options]
@@ -48,37 +45,22 @@ async function main() {
   const jobs = await jobsNamed(values.only);
   // Otherwise each of the first jobs would build it.
   await cachedCliBundle();
-  return runSoak(
-    jobs.map((job) => ({ ...job, run: (seed) => runCaptured(job, seed) })),
-    {
-      from: Number(values.from),
-      minutes,
-      concurrency: availableParallelism(),
-      nowMs: () => performance.now(),
-      print,
-    },
-  );
+  const concurrency = availableParallelism();
+  return runSoak(jobs, {
+    from: Number(values.from),
+    minutes,
+    concurrency,
+    nowMs: () => performance.now(),
+    print,
+  });
 }
 
-/** @type {(text: string) => Promise<import("./soak-jobs.mjs").SoakJob[]>} */
+/** @type {(text: string) => Promise<import("./soak-runner.mjs").Job[]>} */
 async function jobsNamed(text) {
   await ensureInstalled();
+  const { soakJobs } = await import("./soak-jobs.mjs");
   const matching = (await soakJobs()).filter(({ name }) => name.includes(text));
   if (matching.length === 0) throw new Error(`No job's name contains "${text}"; --list prints them.`);
   const exact = matching.filter(({ name }) => name === text);
   return exact.length > 0 ? exact : matching;
-}
-
-/** @type {(job: import("./soak-jobs.mjs").SoakJob, seed: number) => Promise<import("./soak-runner.mjs").JobResult>} */
-async function runCaptured(job, seed) {
-  const folder = mkdtempSync(join(tmpdir(), "mabeam-soak-"));
-  const logFile = join(folder, "output.log");
-  const output = openSync(logFile, "w");
-  try {
-    const { failed } = await job.run(seed, { output, reportFile: join(folder, "report.json") });
-    return { passed: failed === 0, output: readFileSync(logFile, "utf8") };
-  } finally {
-    closeSync(output);
-    rmSync(folder, { recursive: true, force: true });
-  }
 }

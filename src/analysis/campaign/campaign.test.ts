@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { describe, expect, it } from "vitest";
 import { SECOND_US } from "#beam/base/index.ts";
 import { findScenario, withFeaturesOf } from "#catalog/scenarios.ts";

@@ -1,3 +1,4 @@
+// @module-tag slow
 /** Campaigns interrupt removals, demotions and joint changes; only the seeded bug leaves the cluster without a leader. */
 
 import { expect, test } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag slow
 // A campaign either advances virtual time or reports a livelock.
 
 import { describe, expect, it } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag slow
 // Experiments as work requests: measuring one seed, summarising many, seed search and shrinking.
 
 import * as fc from "fast-check";

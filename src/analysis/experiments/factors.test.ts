@@ -1,3 +1,4 @@
+// @module-tag slow
 // Every value that a sweep suggests can be run.
 
 import { expect, test } from "vitest";

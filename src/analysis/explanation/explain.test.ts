@@ -1,3 +1,4 @@
+// @module-tag slow
 // Why? as pages get it: a few plain steps that lead back to the fault that is to blame, and to no other.
 import { describe, expect, test } from "vitest";
 import type { DomainEvent } from "#beam/world/domain-log.ts";

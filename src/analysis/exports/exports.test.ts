@@ -1,3 +1,4 @@
+// @module-tag slow
 // Parses every export format with an independent reader and checks the result against the run.
 
 import { buildModel } from "@tracerbench/trace-model";

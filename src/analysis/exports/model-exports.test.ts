@@ -1,3 +1,4 @@
+// @module-tag slow
 // An exported model must encode each row of a file as training did: in ONNX Runtime, and through the loader's Python.
 
 import { readFileSync } from "node:fs";

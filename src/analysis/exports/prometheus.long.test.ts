@@ -1,3 +1,4 @@
+// @module-tag promtool
 // Prometheus's own linter accepts the base-unit export of every scenario. Needs `promtool` on PATH.
 
 import { spawnSync } from "node:child_process";

@@ -1,3 +1,4 @@
+// @module-tag slow
 // The outcome of each action, as the page shows it when the next one begins.
 
 import { describe, expect, test } from "vitest";

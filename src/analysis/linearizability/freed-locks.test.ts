@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { expect, test } from "vitest";
 import { SECOND_US } from "#beam/base/index.ts";
 import { openRun } from "#testing/testkit/sim/open-run.ts";

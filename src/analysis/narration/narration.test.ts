@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { describe, expect, test } from "vitest";
 import { EVENT_KIND, Pid, type TraceRecord } from "#beam/kernel/index.ts";
 import { giveInput } from "#beam/world/give-input.ts";

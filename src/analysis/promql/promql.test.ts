@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { describe, expect, it } from "vitest";
 import { EMPTY_HISTOGRAM } from "#beam/numeric/index.ts";
 import { bucketsOf } from "../exports/histogram-buckets.ts";

@@ -1,3 +1,4 @@
+// @module-tag promtool
 // Generated expressions give the same answers as the promtool on PATH, of either version.
 // With RECORD_PROMTOOL=1 it also rewrites that version's file in recorded/. After changing the cases, record with each
 // version first on PATH. Debian 12 has 2.42 in the package `prometheus`, and Debian unstable has version 3 in `promtool`.

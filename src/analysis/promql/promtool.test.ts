@@ -1,3 +1,4 @@
+// @module-tag slow
 // Our answers against those recorded from promtool of both versions. promtool.long.test.ts records them.
 
 import { readFileSync } from "node:fs";

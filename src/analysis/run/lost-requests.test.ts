@@ -1,3 +1,4 @@
+// @module-tag slow
 // Requests that go straight to one process end as done or refused, whatever happens to that process.
 
 import { describe, expect, it } from "vitest";

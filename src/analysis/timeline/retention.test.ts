@@ -1,3 +1,4 @@
+// @module-tag slow
 /** What a timeline keeps alive, and what a replay reuses. */
 
 import { expect, test } from "vitest";

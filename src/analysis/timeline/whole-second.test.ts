@@ -1,3 +1,4 @@
+// @module-tag slow
 // A moment on a whole second has that second's sample, however it was reached.
 
 import { expect, test } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag slow
 // The search's picture and what is in play, on real runs with each source of evidence.
 
 import { expect, test } from "vitest";

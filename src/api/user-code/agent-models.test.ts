@@ -1,3 +1,4 @@
+// @module-tag slow
 // Models that were written before the options `network` and `results`: their runs, nested fields and notes.
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag slow
 // The options `network` and `results`, in both languages.
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag slow
 /** Terms that are nested too deeply for the call stack. */
 
 import { expect, it } from "vitest";

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { deepStrictEqual } from "node:assert";
 import * as fc from "fast-check";
 import { expect, test } from "vitest";

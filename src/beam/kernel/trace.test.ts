@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { EVENT_KIND, type EventKind, INPUT_NODE, Trace } from "./trace.ts";

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { createPrng } from "../base/index.ts";

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { describe, expect, it, test } from "vitest";
 import { readLeader } from "#foundation/consensus/readings/cluster.ts";
 import { openRun, optionsFor } from "#testing/testkit/sim/open-run.ts";

@@ -1,3 +1,4 @@
+// @module-tag slow
 // Names that can never exist are refused; what is only absent at its moment is skipped and never narrated.
 
 import { describe, expect, it } from "vitest";

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { expect, it } from "vitest";
 import { parseOptions } from "#api/node/subcommand.ts";
 import { FEATURE_SUMMARIES } from "#catalog/summaries.ts";

@@ -1,3 +1,4 @@
+// @module-tag gate
 // The campaign seeds that have ever failed, through the subcommand itself.
 
 import { afterEach, expect, test, vi } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag gate
 /** The recorded commands of every release keep their exit codes, fields and columns, and stored models predict the same. */
 
 import { spawnSync } from "node:child_process";

@@ -1,3 +1,4 @@
+// @module-tag gate
 /**
  * Every released scenario gives its recorded run at its default parameters and seed, as the command line runs it: without a trace
  * and with SIMD. The golden traces have the smaller parameters of campaigns and those of the presets.

@@ -1,3 +1,4 @@
+// @module-tag slow
 /** Every released journal opens with all that it holds. `replays.long.test.ts` runs them. */
 
 import { describe, expect, it } from "vitest";

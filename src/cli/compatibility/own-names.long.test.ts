@@ -1,3 +1,4 @@
+// @module-tag gate
 /** A user's name wins over a built-in one. The names come from today's catalog, so a new one is tested as soon as it exists. */
 
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";

@@ -1,3 +1,4 @@
+// @module-tag slowest
 /**
  * Every wrong solution of every built-in lab fails its check, and the failure's journal replays. `LAB=<id>` chooses one lab.
  *

@@ -1,3 +1,4 @@
+// @module-tag slow
 // `measure` on one thread. measure.long.test.ts has threads and users' services, and nats.long.test.ts the workers.
 
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";

@@ -1,3 +1,5 @@
+// @module-tag slowest
+// @module-tag nats-server
 // The command line against a real nats-server on loopback, which must be on PATH.
 
 import { execFileSync, spawn } from "node:child_process";

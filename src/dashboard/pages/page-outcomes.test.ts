@@ -1,3 +1,4 @@
+// @module-tag slow
 // The sentences and pictures of Agents, Cluster, Processes and Services, from one real run.
 
 import { beforeAll, expect, test } from "vitest";

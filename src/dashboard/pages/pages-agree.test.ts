@@ -1,3 +1,4 @@
+// @module-tag slow
 // The pages agree with each other under faults, and what they say of the past stays.
 
 import { expect, test } from "vitest";

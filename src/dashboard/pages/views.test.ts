@@ -1,3 +1,4 @@
+// @module-tag slow
 // What the platform's pages are given, compared with what the run's own summary and processes say.
 
 import { beforeAll, describe, expect, test } from "vitest";

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { expect, test } from "vitest";
 import { SECOND_US } from "#beam/base/index.ts";
 import { timelineFixture } from "#testing/testkit/assigns/timeline.ts";

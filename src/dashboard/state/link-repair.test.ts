@@ -1,3 +1,4 @@
+// @module-tag slow
 // Links mean the same after mail and chat programs have handled them, and say so when they were cut off or are too large.
 import { describe, expect, test } from "vitest";
 import { INPUT_LIMITS } from "#beam/base/input-limits.ts";

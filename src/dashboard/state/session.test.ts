@@ -1,3 +1,4 @@
+// @module-tag slow
 // Tests the session's commands: the requests to the worker, the URL, and the notices for refusals.
 
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag slow
 /** What cannot be recorded from the real Elixir: refusals before the run, and programs that the simulator stops. */
 
 import { describe, expect, it } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag slow
 /** Each file in `cases/` gets the warnings that the real Elixir gave for it, and no others. */
 
 import { readdirSync, readFileSync } from "node:fs";

@@ -1,3 +1,4 @@
+// @module-tag slow
 /** The roadmap's three snippets, typed at the console as they are written, and their neighbours. */
 
 import { describe, expect, it } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag slow
 /** The roadmap's snippets in the console of the landing run. */
 
 import { expect, test } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag slow
 /** A console can read every TypeScript process and send it anything, without stopping the run. */
 
 import { expect, it } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag reference-elixir
 /** Compares with the real Elixir: the examples in its documentation, and the output that is recorded in `programs/`. */
 
 import { execFileSync, spawnSync } from "node:child_process";
@@ -12,7 +13,7 @@ const MODULES =
   Regex Agent Task Registry Process`.split(/\s+/);
 const PROGRAMS = "src/elixir/programs";
 
-/** The full suite sets REFERENCE_ELIXIR to the folder that has Elixir 1.19 and its `erl`. */
+/** REFERENCE_ELIXIR is the folder that has Elixir 1.19 and its `erl`. */
 const env = {
   ...process.env,
   PATH: `${process.env.REFERENCE_ELIXIR}${delimiter}${process.env.PATH}`,

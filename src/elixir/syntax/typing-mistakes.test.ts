@@ -1,3 +1,4 @@
+// @module-tag slow
 /** Elixir 1.19 refuses each wrong text. It names the same line, except that it reports a forgotten `do` at the spare `end`. */
 
 import { readdirSync, readFileSync } from "node:fs";

@@ -1,3 +1,4 @@
+// @module-tag slow
 /** However a change of membership is interrupted, the cluster finds a leader again (dissertation §4.2.2). */
 
 import { describe, expect, it } from "vitest";

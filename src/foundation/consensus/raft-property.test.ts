@@ -1,3 +1,4 @@
+// @module-tag slow
 /**
  * Any order of deliveries, losses, duplicates, ticks, proposals and restarts keeps the safety properties of figure 3.
  * They are checked here by brute force over whole logs, as a cross-check of the incremental checkers.

@@ -1,3 +1,4 @@
+// @module-tag slow
 /** The state that a server recovers after a crash has damaged its disk. */
 
 import { describe, expect, it } from "vitest";

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { describe, expect, it } from "vitest";
 import { type Context, receive, restoreSnapshot, type Term, takeSnapshot } from "#beam/kernel/index.ts";
 import type { NetworkProfile } from "#testing/testkit/raft/cluster.ts";

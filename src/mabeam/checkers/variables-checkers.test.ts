@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { describe, expect, it } from "vitest";
 import { SECOND_US } from "#beam/base/index.ts";
 import { DAMAGED } from "#beam/kernel/damaged.ts";

@@ -1,3 +1,4 @@
+// @module-tag slow
 // What may happen while agents vote: one test for each case, named after it.
 
 import { expect, it } from "vitest";

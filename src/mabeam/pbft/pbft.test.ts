@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { expect, test } from "vitest";
 import { createPrng, SECOND_US } from "#beam/base/index.ts";
 import {

@@ -1,3 +1,4 @@
+// @module-tag slow
 /** The model is the same, bit for bit, however the rows are divided and whatever a workspace was asked before. */
 
 import { createHash } from "node:crypto";

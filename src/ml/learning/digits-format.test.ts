@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { decodeDigits, shard, splitDigits, takeRows } from "./index.ts";

@@ -1,3 +1,4 @@
+// @module-tag slow
 // What samplers do with running, failed and infinitely bad trials.
 
 import { describe, expect, test } from "vitest";

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { describe, expect, it } from "vitest";
 import { aucOf } from "./auc.ts";
 import { fitLinear, predictLinear, reportLines, reportOf, scoreLines, scoreOf } from "./index.ts";

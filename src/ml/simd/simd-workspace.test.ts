@@ -1,3 +1,4 @@
+// @module-tag slow
 /** Compares the SIMD arithmetic with the plain version. */
 
 import * as fc from "fast-check";

@@ -1,3 +1,4 @@
+// @module-tag slow
 /** How dates, quantities and identifiers are read. */
 
 import { describe, expect, it } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag slow
 /** Reading a new file by a frame's schema. */
 
 import { describe, expect, it } from "vitest";

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { describe, expect, test } from "vitest";
 import { csvOf, frameTaskOfCsv, readCsv } from "#testing/testkit/csv-tables.ts";
 import { PENGUINS } from "#testing/testkit/onnx-oracle.ts";

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { expect, test } from "vitest";
 import { exportRun } from "#analysis/exports/exports.ts";
 import { giveInput } from "#beam/world/give-input.ts";

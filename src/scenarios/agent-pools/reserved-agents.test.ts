@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { expect, test } from "vitest";
 import { RESERVED_AGENTS, readTeam } from "#mabeam/platform/index.ts";
 import { platformAfter } from "#testing/testkit/sim/run-with-features.ts";

@@ -1,3 +1,4 @@
+// @module-tag slow
 // The workload on the running platform: balancing, quotas, restart policies and the orchestrator.
 
 import { describe, expect, test } from "vitest";

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { expect, test } from "vitest";
 import { differenceOf } from "#analysis/compare/difference.ts";
 import { openOnTable } from "#testing/testkit/sim/run-on-table.ts";

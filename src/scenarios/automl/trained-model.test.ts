@@ -1,3 +1,4 @@
+// @module-tag slow
 // Every family and preprocessing step in ONNX Runtime and as a replica runs it, against the pipeline's own predictions.
 
 import { expect, test } from "vitest";

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { expect, test } from "vitest";
 import { Run } from "#analysis/run/run.ts";
 import { type Point, pointAt, SAMPLERS, search } from "#ml/samplers/index.ts";

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { expect, test } from "vitest";
 import { exportRun } from "#analysis/exports/exports.ts";
 import { Run } from "#analysis/run/run.ts";

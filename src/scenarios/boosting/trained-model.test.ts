@@ -1,3 +1,4 @@
+// @module-tag slow
 // The ONNX export in ONNX Runtime and the served model, against what `predict` prints for the model file.
 
 import { Tensor } from "onnxruntime-web";

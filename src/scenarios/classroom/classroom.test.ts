@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { describe, expect, it } from "vitest";
 import { describeInput } from "#analysis/narration/action-descriptions.ts";
 import { narrate } from "#analysis/narration/narrate.ts";

@@ -1,3 +1,4 @@
+// @module-tag slow
 // Each budget against a run without it, and offline training with the catch-up that follows.
 
 import { expect, test } from "vitest";

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { expect, test } from "vitest";
 import { scriptOf } from "#beam/world/fault-script.ts";
 import { giveInput } from "#beam/world/give-input.ts";

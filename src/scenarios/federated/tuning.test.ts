@@ -1,3 +1,4 @@
+// @module-tag slow
 // Rounds beside other work, and votes that measure the global model.
 
 import { expect, test } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag slow
 // The federation beside features that allow, count or change the agents' training.
 
 import { expect, test } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag slow
 // Rollouts and drains against the real Raft members, probes and back-off, and the autoscaler.
 
 import { expect, test } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag slow
 // Pods that are spread over zones and regions.
 
 import { expect, test } from "vitest";

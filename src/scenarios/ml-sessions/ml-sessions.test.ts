@@ -1,3 +1,4 @@
+// @module-tag slow
 // Sessions on the running platform: their results, deadlines and cancellation, and the loss of agents and leaders.
 
 import { expect, test } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag slow
 // Placements under the same faults, the tables, and the on-demand agents.
 
 import { expect, test } from "vitest";

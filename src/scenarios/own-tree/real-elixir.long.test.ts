@@ -1,5 +1,5 @@
+// @module-tag elixir
 // Dumps real applications with `public/dump_tree.exs`, kills each process there and here, and compares the effects.
-// Needs `elixir` on PATH; `npm run test:full` installs it when it is missing.
 
 import { execFileSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";

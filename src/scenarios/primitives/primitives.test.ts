@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { describe, expect, test } from "vitest";
 import { describeOutcome } from "#analysis/faults/outcome.ts";
 import { incidentCards, incidentText } from "#analysis/incident/cards.ts";

@@ -1,3 +1,4 @@
+// @module-tag slow
 // The protocols on the running platform, with every checker on. A voting policy fixes the votes where a test is about how
 // they are counted; everywhere else they follow the agents' measurements. An accepted change is `active` during its probation.
 

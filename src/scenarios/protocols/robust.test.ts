@@ -1,3 +1,4 @@
+// @module-tag slow
 // The protocols on the running platform: a corrupt PBFT coordinator, lying bidders, and ballots that come late.
 
 import { describe, expect, test } from "vitest";

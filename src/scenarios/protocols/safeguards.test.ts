@@ -1,3 +1,4 @@
+// @module-tag slow
 // A lying PBFT coordinator and a lying bidder on the running platform, with and without `protocolSafeguards`.
 
 import { describe, expect, test } from "vitest";

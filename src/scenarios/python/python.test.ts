@@ -1,3 +1,4 @@
+// @module-tag slow
 // With functions written in TypeScript; src/api/user-code/python/python.long.test.ts has those in Python.
 import { expect, test } from "vitest";
 import { openRun } from "#testing/testkit/sim/open-run.ts";

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { expect, test } from "vitest";
 import { proposeAsync } from "#mabeam/coordination/index.ts";
 import { platformAfter } from "#testing/testkit/sim/run-with-features.ts";

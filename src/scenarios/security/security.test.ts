@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { expect, test } from "vitest";
 import { findResponse } from "#analysis/incident/incident.ts";
 import { readIncident } from "#analysis/incident/read-incident.ts";

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { expect, test } from "vitest";
 import { outcomesOf } from "#analysis/run/input-outcomes.ts";
 import { verifyAuditFile, writeAuditFile } from "#foundation/security/audit/index.ts";

@@ -1,3 +1,4 @@
+// @module-tag slow
 // The serving path: its cost model, live settings, metrics and fallbacks.
 
 import { expect, test } from "vitest";

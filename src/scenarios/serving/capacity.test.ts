@@ -1,3 +1,4 @@
+// @module-tag slow
 // Capacity, against what overloaded nodes really answer.
 
 import { expect, test } from "vitest";

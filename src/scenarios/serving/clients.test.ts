@@ -1,3 +1,4 @@
+// @module-tag slow
 // The clients outside the cluster, the load balancer, and the health that follows them.
 
 import { expect, test } from "vitest";

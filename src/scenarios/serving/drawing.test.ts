@@ -1,3 +1,4 @@
+// @module-tag slow
 // Digits as people draw them with a mouse, against the model that the landing page serves.
 
 import { expect, test } from "vitest";

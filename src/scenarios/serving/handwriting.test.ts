@@ -1,3 +1,4 @@
+// @module-tag slow
 // `change the handwriting`: the data drift, from the plan line to the model that is served.
 
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";

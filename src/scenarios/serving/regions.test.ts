@@ -1,3 +1,4 @@
+// @module-tag slow
 // Requests from the client's region while a region is down.
 
 import { expect, test } from "vitest";

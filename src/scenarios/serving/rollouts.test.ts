@@ -1,3 +1,4 @@
+// @module-tag slow
 // Requests from outside the cluster while Kubernetes replaces the pods that serve them.
 
 import { expect, test } from "vitest";

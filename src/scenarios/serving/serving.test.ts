@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { describe, expect, test } from "vitest";
 import { describeOutcome } from "#analysis/faults/outcome.ts";
 import { Run } from "#analysis/run/run.ts";

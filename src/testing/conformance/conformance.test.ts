@@ -1,3 +1,4 @@
+// @module-tag slow
 /**
  * The behaviours of this project against traces recorded from Erlang/OTP 25 and Elixir 1.14.
  *

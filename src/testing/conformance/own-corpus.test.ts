@@ -1,3 +1,4 @@
+// @module-tag slow
 /** Replays this project's own scenarios, recorded from Erlang/OTP 25 and Elixir 1.14 (own-corpus/README.md). All must match. */
 import { readFileSync } from "node:fs";
 import { gunzipSync } from "node:zlib";

@@ -4,7 +4,7 @@ import { type ChildProcessWithoutNullStreams, execFileSync, spawn } from "node:c
 import { once } from "node:events";
 import { resolve } from "node:path";
 import { text } from "node:stream/consumers";
-import { nodeCommand } from "../../../tools/test/test-node.mjs";
+import { nodeCommand } from "../../../tools/project.mjs";
 
 export interface CliResult {
   /** Null after a signal. */

@@ -1,4 +1,4 @@
-// Runs before every test file (vite.config.ts, test.setupFiles).
+// Runs before every test file (vitest.config.ts, test.setupFiles).
 //
 // Why: a property test that picks a new seed each time is red on one machine and green on the next. The seed is
 // pinned, so that a failure is the same failure everywhere; FAST_CHECK_SEED and FAST_CHECK_RUNS widen the search.

@@ -1,3 +1,4 @@
+// @module-tag slow
 // The cache under a real timeline, in a file that a test can limit, damage and count.
 
 import { readdirSync } from "node:fs";

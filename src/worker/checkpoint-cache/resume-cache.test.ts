@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { describe, expect, test, vi } from "vitest";
 import { listStored, stubStorage, visit } from "#testing/testkit/reloading-browser.ts";
 import { branchesOf } from "../known-branches.ts";

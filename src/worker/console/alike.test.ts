@@ -1,3 +1,4 @@
+// @module-tag slow
 /** A scenario's console and the Playground give the answers of iex 1.19, and of a script. */
 
 import { readFileSync } from "node:fs";

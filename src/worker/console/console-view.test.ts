@@ -1,3 +1,4 @@
+// @module-tag slow
 // The console as the page uses it: a paused run answers, the transcript follows the time, and every example works.
 import { beforeAll, expect, test } from "vitest";
 import { bindNames, listFreeNames } from "#elixir/console/platform-code.ts";

@@ -1,3 +1,4 @@
+// @module-tag slow
 /** What console entries have caused, on real runs. `fixtures/recorded.txt` is from Elixir 1.19's tracer. */
 
 import { readFileSync } from "node:fs";

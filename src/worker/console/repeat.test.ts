@@ -1,3 +1,4 @@
+// @module-tag slow
 /** A session's inputs, repeated after a change to a comment and after real changes. */
 
 import { expect, it } from "vitest";

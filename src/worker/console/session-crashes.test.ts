@@ -1,3 +1,4 @@
+// @module-tag slow
 /** The Playground tells every crash of an entry, and says when calls have waited in a circle. */
 
 import { expect, it } from "vitest";

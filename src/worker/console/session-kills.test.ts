@@ -1,3 +1,4 @@
+// @module-tag slow
 /** Kills in a session: who is said to have killed, how another run finds the process, and how the pages write its pid. */
 
 import { expect, it } from "vitest";

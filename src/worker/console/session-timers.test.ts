@@ -1,3 +1,4 @@
+// @module-tag slow
 /** A session without events stops its clock. The next input starts it again, unless the user has paused. */
 
 import { expect, it } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag slow
 /** The diagnosis of a session's code together with its entries. */
 
 import { expect, it } from "vitest";

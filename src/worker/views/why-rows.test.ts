@@ -1,3 +1,4 @@
+// @module-tag slow
 // The causal chain as the page receives it: it grows frame by frame during replay, at the requested narration level.
 import { expect, test } from "vitest";
 import { Timeline } from "#analysis/timeline/timeline.ts";

@@ -1,3 +1,4 @@
+// @module-tag slow
 /** The generator of tuning problems and its score. How well the agents solve the problems is not tested here. */
 
 import { describe, expect, it } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag slow
 /** Agents in Elixir: what their callbacks can do, and how each mistake is named. */
 
 import { describe, expect, it } from "vitest";

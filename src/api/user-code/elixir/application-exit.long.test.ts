@@ -1,3 +1,5 @@
+// @module-tag elixir
+
 import { execFileSync } from "node:child_process";
 import * as fc from "fast-check";
 import { expect, test } from "vitest";

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
 import { tellRecord } from "#analysis/narration/tell-record.ts";

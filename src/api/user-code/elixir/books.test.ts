@@ -1,3 +1,4 @@
+// @module-tag slow
 // What books do at the prompt: nodes and group leaders, `.iex.exs`, debugging options and `:ets.fun2ms`.
 // The right values are those of Elixir 1.19.5, on two real nodes where there are nodes.
 import { expect, test } from "vitest";

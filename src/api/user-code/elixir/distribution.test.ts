@@ -1,3 +1,4 @@
+// @module-tag slow
 /** Applications on Erlang's distribution: recordings from real nodes, faults, joining and campaigns. */
 
 import { readdirSync, readFileSync } from "node:fs";

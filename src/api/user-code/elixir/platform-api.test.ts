@@ -1,3 +1,4 @@
+// @module-tag slow
 /** The platform's Elixir API in a user's file, and a user's own modules of the same names. */
 
 import { expect, it } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag slow
 /** A voting policy in Elixir, on the platform. */
 
 import { readFileSync } from "node:fs";

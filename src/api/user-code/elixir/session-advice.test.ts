@@ -1,3 +1,4 @@
+// @module-tag slow
 /** What a session tells about the user's mistakes. */
 
 import { expect, it } from "vitest";

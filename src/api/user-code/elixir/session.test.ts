@@ -1,3 +1,4 @@
+// @module-tag slow
 // The run that does what `iex -S mix` does, through the page's loader, driver and console view.
 import { expect, test } from "vitest";
 import { tellEvent } from "#analysis/narration/narrate.ts";

@@ -1,3 +1,4 @@
+// @module-tag slow
 /** A beginner's mistakes get Elixir's wording. */
 
 import { expect, it } from "vitest";

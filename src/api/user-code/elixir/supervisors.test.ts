@@ -1,3 +1,4 @@
+// @module-tag slow
 // What the Supervisors page forecasts, tells and draws for Elixir programs.
 
 import { expect, test } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag slow
 /** ExUnit tests that start nodes: what real nodes do, rewinding, and the limits. */
 
 import { readFileSync } from "node:fs";

@@ -1,3 +1,4 @@
+// @module-tag slow
 /** The verdict of one run of an application: failing calls, crashes that no fault caused, and children without a local process. */
 
 import { readFileSync } from "node:fs";

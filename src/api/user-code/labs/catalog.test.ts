@@ -1,3 +1,4 @@
+// @module-tag slow
 /**
  * Every built-in lab is complete, and its first stage tells right from wrong. `references.long.test.ts` runs all solutions and
  * stages. `LAB=<id>` chooses one lab.

@@ -1,3 +1,4 @@
+// @module-tag slow
 /** The history page of a failing run singles out what the violation's sentence refers to. */
 
 import { expect, it, onTestFinished, vi } from "vitest";

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { describe, expect, it } from "vitest";
 import { labIdIn } from "#worker/labs/lab-files.ts";
 import { scenarioOfElixir } from "../elixir/load-elixir.ts";

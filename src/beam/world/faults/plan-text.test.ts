@@ -1,3 +1,4 @@
+// @module-tag slow
 // Plans as people type them, and the limits on their size.
 
 import * as fc from "fast-check";

@@ -1,4 +1,5 @@
 // @vitest-environment happy-dom
+// @module-tag slow
 // The course's records when several folders of a host, or several tabs, share one local storage.
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { deflateRawSync } from "node:zlib";

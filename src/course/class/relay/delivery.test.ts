@@ -1,3 +1,4 @@
+// @module-tag slow
 /** The presenter's and the phones' own code, through the real relay. */
 
 import { describe, expect, it, onTestFinished, vi } from "vitest";

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { describe, expect, it, vi } from "vitest";
 import { CLASS_LIMITS, CLOSE_CODES, newSecret } from "../model/protocol.ts";
 import { connectTo, host, idOf, join, startRelay } from "./testkit/loopback.ts";

@@ -1,3 +1,4 @@
+// @module-tag slow
 // The Messages picture and the Map of textbook models: what each opens on, shows and says, and how a protocol is stepped through.
 
 import { readFileSync } from "node:fs";

@@ -1,3 +1,4 @@
+// @module-tag slow
 // The band of a user's service, whose working values are known, through the host that a worker runs.
 
 import { readFileSync } from "node:fs";

@@ -1,3 +1,4 @@
+// @module-tag slow
 // Two tabs, each with its own copy of the modules, write the same local storage.
 // @vitest-environment happy-dom
 

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { ELIXIR_LANGUAGE } from "./elixir-language.ts";
 import { ALL_HABITS, Typist } from "./testkit/typist.ts";

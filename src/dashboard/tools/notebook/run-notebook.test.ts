@@ -1,3 +1,4 @@
+// @module-tag slow
 /** Notebooks on the Playground's own run. */
 
 import { expect, it } from "vitest";

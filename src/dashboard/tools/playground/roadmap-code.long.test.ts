@@ -1,10 +1,12 @@
+// @module-tag reference-elixir
+
 import { execFileSync } from "node:child_process";
 import { delimiter } from "node:path";
 import { expect, test } from "vitest";
 import { openIexSession } from "#testing/testkit/iex-session.ts";
 import { DEBT_PROGRAMS } from "./roadmap-code.ts";
 
-/** The full suite sets REFERENCE_ELIXIR to the folder that has Elixir 1.19 and its `erl`. */
+/** REFERENCE_ELIXIR is the folder that has Elixir 1.19 and its `erl`. */
 const env = {
   ...process.env,
   PATH: `${process.env.REFERENCE_ELIXIR}${delimiter}${process.env.PATH}`,

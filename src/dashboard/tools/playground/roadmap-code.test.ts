@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { expect, test } from "vitest";
 import { describeEntryOutcome } from "#analysis/console/entry-outcome.ts";
 import { openIexSession } from "#testing/testkit/iex-session.ts";

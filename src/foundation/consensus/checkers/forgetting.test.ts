@@ -1,3 +1,4 @@
+// @module-tag slow
 /** What the Raft checkers remember does not grow with the log. */
 
 import { expect, it } from "vitest";

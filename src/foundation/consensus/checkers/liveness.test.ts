@@ -1,3 +1,4 @@
+// @module-tag slow
 /** The liveness checker in whole runs: it objects to a majority that is stuck, and to nothing that a fault explains. */
 
 import { describe, expect, it } from "vitest";

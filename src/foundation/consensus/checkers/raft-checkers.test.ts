@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { describe, expect, it } from "vitest";
 import { EVENT_KIND, type Node, type Pid, type Process } from "#beam/kernel/index.ts";
 import type { Checker } from "#beam/world/checkers/checker.ts";

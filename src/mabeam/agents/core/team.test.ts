@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { beforeAll, describe, expect, it } from "vitest";
 import { SECOND_US } from "#beam/base/index.ts";
 import { Team, type TeamOptions } from "#testing/testkit/agents/team.ts";

@@ -1,3 +1,4 @@
+// @module-tag slow
 // The exported model in ONNX Runtime, against our own predictions.
 
 import { unzipSync } from "fflate";

@@ -1,3 +1,4 @@
+// @module-tag slow
 // The alerts of wake-me: when they fire, that commands reach them, and that a crash of the alert service repeats no alert.
 
 import { describe, expect, test } from "vitest";

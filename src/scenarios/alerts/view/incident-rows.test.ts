@@ -1,3 +1,4 @@
+// @module-tag slow
 // The page receives only the inspections that were made, and the true cause only after an answer.
 
 import { expect, test } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag slow
 // The exchange finds the equilibrium price, even with random traders, and no fault loses an order or a unit.
 
 import { describe, expect, test } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag slow
 // Compares the figures of the bottleneck and overload scenarios with their closed forms.
 
 import { describe, expect, test } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag slow
 /** `train` and `predict` through `main`, on generated tables. */
 
 import {

@@ -1,3 +1,4 @@
+// @module-tag slow
 /** `train` and `predict` on the generated tables in recorded/, whose right answers are known. openpyxl wrote sales.xlsx. */
 
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";

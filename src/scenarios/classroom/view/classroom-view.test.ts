@@ -1,3 +1,4 @@
+// @module-tag slow
 // The driver's holds, as the presenter's page sees them.
 
 import { expect, it } from "vitest";

@@ -1,4 +1,5 @@
 // @vitest-environment happy-dom
+// @module-tag slow
 // The failover and fencing pictures on real runs.
 
 import { expect, test } from "vitest";

@@ -1,4 +1,5 @@
 // @vitest-environment happy-dom
+// @module-tag slow
 // The platform's Cluster page on a real run.
 
 import { expect, test } from "vitest";

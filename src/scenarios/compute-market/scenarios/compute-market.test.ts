@@ -1,3 +1,4 @@
+// @module-tag slow
 // The economy on the running platform: a default run, users' actions, faults, and the four hot calls.
 
 import { expect, test } from "vitest";

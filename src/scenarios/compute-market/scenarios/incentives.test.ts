@@ -1,3 +1,4 @@
+// @module-tag slow
 // Insurance under a partition, and the combinatorial auction, on the running platform.
 
 import { expect, test } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag slow
 // The Auctions page on real runs: the primary button's effect shows within ten seconds, and the bars add up.
 
 import { expect, test } from "vitest";

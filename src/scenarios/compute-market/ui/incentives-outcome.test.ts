@@ -1,3 +1,4 @@
+// @module-tag slow
 // The Incentives page on a real run: agents cheat for 8 s against the mechanisms, and for 10 s without them.
 
 import { beforeAll, expect, test } from "vitest";

@@ -1,4 +1,5 @@
 // @vitest-environment happy-dom
+// @module-tag slow
 import { expect, test } from "vitest";
 import { openFigure } from "#testing/testkit/figure-run.ts";
 

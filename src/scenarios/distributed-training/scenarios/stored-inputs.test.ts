@@ -1,3 +1,4 @@
+// @module-tag slow
 // An input that was stored for the smaller tree of earlier releases hits the same process on the platform.
 
 import { expect, it } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag slow
 // The agents agree on a change, it does harm, and its probation rolls it back. With `alignMs`, they switch at one moment.
 
 import { expect, it } from "vitest";

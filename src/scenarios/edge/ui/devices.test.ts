@@ -1,3 +1,4 @@
+// @module-tag slow
 // What the Devices page shows of real outages and budgets.
 
 import { expect, test } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag slow
 // The forms below the Federation picture.
 
 import { expect, test } from "vitest";

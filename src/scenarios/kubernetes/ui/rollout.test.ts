@@ -1,3 +1,4 @@
+// @module-tag slow
 // What the Pods page shows of real rollouts.
 
 import { expect, test } from "vitest";

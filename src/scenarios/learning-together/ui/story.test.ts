@@ -1,3 +1,4 @@
+// @module-tag slow
 // The cards and the picture's legend away from the preset's path: after a second cause, and on a user's table.
 
 import { expect, test } from "vitest";

@@ -1,4 +1,5 @@
 // @vitest-environment happy-dom
+// @module-tag slow
 // The three protocols work without faults and fail with them, and the diagram follows the run.
 
 import { expect, test } from "vitest";

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { expect, test } from "vitest";
 import { giveInput } from "#beam/world/give-input.ts";
 import { openRun, optionsFor } from "#testing/testkit/sim/open-run.ts";

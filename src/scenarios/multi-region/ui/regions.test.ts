@@ -1,3 +1,4 @@
+// @module-tag slow
 // What the map and its sentence show of real runs, and that any regions fit on it.
 
 import { expect, test } from "vitest";

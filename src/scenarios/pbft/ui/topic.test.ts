@@ -1,3 +1,4 @@
+// @module-tag slow
 // The top of the PBFT page on real runs: what the primary button does, and what the picture and the sentence then say.
 
 import { expect, test } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag slow
 // The hot calls and the data service on the running platform.
 
 import { describe, expect, test } from "vitest";

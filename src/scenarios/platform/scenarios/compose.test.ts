@@ -1,3 +1,4 @@
+// @module-tag slow
 /** How a list of features becomes one scenario. */
 
 import { expect, test } from "vitest";

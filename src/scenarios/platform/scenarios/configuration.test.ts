@@ -1,3 +1,4 @@
+// @module-tag slow
 // Resetting the configuration, and pushing changes to the agents.
 
 import { describe, expect, test } from "vitest";

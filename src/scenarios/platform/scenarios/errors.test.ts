@@ -1,3 +1,4 @@
+// @module-tag slow
 // Every code of the error taxonomy is reported by a running service, for the cause that `ERROR_CODES` names.
 
 import { expect, test } from "vitest";

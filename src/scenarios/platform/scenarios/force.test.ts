@@ -1,3 +1,4 @@
+// @module-tag slow
 // `force`: a user's change without a vote, from the plan line to what the pages and the summary say of it.
 
 import { expect, test } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag slow
 // The Foundation under real faults, on three nodes with consensus, variables and one client process each.
 
 import { describe, expect, test } from "vitest";

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { expect, test } from "vitest";
 import { Run } from "#analysis/run/run.ts";
 import { whyImpossible } from "#beam/world/impossible-action.ts";

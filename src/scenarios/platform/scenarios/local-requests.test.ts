@@ -1,3 +1,4 @@
+// @module-tag slow
 // Users' requests that do not go through the Raft log also keep their order and get an outcome.
 
 import { expect, it } from "vitest";

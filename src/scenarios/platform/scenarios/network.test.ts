@@ -1,3 +1,4 @@
+// @module-tag slow
 // The optimiser and the width as variables of a running team.
 
 import { expect, test } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag slow
 // Outcomes drive health: objectives, open circuits and full disks, and one reading of it everywhere.
 
 import { expect, test } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag slow
 // The platform as a user drives it: by plans, read through the dashboard's readers, with every checker on.
 
 import { describe, expect, test } from "vitest";

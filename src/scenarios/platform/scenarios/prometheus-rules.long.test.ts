@@ -1,3 +1,4 @@
+// @module-tag promtool
 // Prometheus's own engine, given the same scrapes, computes the same values and fires the same alerts. Needs `promtool` on PATH.
 
 import { beforeAll, expect, test } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag slow
 // The registry of the platform, driven by plans on one node.
 
 import { describe, expect, test } from "vitest";

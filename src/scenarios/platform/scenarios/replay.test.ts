@@ -1,3 +1,4 @@
+// @module-tag slow
 // The state that is rebuilt from the event stores equals the live state, whichever nodes crash.
 
 import { expect, test } from "vitest";

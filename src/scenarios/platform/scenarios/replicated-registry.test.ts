@@ -1,3 +1,4 @@
+// @module-tag slow
 // The replicated backend as a switch target of the running platform, with every checker on.
 
 import { expect, test } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag slow
 // Users' requests under partitions and crashes: each takes effect once, in order, and gets an outcome.
 
 import { describe, expect, test } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag slow
 // Outages of single servers: what is noticed, and what goes on working.
 
 import { describe, expect, test } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag slow
 // Stages and flags, set by parameters and by plans.
 
 import { expect, test } from "vitest";

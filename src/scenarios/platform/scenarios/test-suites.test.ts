@@ -1,3 +1,4 @@
+// @module-tag slow
 // The platform's own benchmarks, on one node so that Raft answers at once.
 
 import { expect, test } from "vitest";

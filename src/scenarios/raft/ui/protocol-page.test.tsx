@@ -1,4 +1,5 @@
 // @vitest-environment happy-dom
+// @module-tag slow
 // "Next message" on real Raft runs: where it stops, and what the picture and the sentence then say.
 
 import { expect, test } from "vitest";

@@ -1,4 +1,5 @@
 // @vitest-environment happy-dom
+// @module-tag slow
 // The Raft picture on real runs: what its button does, and what the picture and the sentence then say.
 
 import { expect, test } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag slow
 /** Tests every protocol against the guarantees in `protocol.ts`: without faults, with partitions, crashes and a faulty network. */
 
 import { describe, expect, it } from "vitest";

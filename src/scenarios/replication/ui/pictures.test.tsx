@@ -1,4 +1,5 @@
 // @vitest-environment happy-dom
+// @module-tag slow
 // The pictures of the box offices on real runs.
 
 import { expect, test } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag slow
 // Runs everything that the page opens with, and compares it with `ui/recorded.ts`. `npm run generate -- roadmap` writes that file.
 
 import { expect, test } from "vitest";

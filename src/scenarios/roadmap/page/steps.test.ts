@@ -1,3 +1,4 @@
+// @module-tag slow
 // What each step claims: its sentences on several seeds, that its own flags make its difference, and its diff.
 
 import { describe, expect, test } from "vitest";

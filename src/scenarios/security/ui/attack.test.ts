@@ -1,3 +1,4 @@
+// @module-tag slow
 // What the Security page shows of the same attack with and without signatures.
 
 import { createElement } from "react";

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { describe, expect, test } from "vitest";
 import { createPrng } from "#beam/base/index.ts";
 import { type CanaryRules, judgeCanary, type Tally } from "./canary-analysis.ts";

@@ -1,4 +1,5 @@
 // @vitest-environment happy-dom
+// @module-tag gate
 // Reads every page of a landing run under a surge and random faults, and compares all that is shown under one name.
 
 import { act, fireEvent, screen } from "@testing-library/react";

@@ -1,3 +1,4 @@
+// @module-tag slow
 // One bad model is released twice. The course's question about a smaller canary relies on this run.
 import { renderToStaticMarkup } from "react-dom/server";
 import { beforeAll, expect, test } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag slow
 // No trial is lost whichever process crashes, and a pruner saves time.
 
 import { describe, expect, test } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag slow
 // Tests the assigns of a study.
 
 import { expect, test } from "vitest";

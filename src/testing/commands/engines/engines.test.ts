@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { describe, expect, test } from "vitest";
 import { readResources } from "#api/node/resources.ts";
 import { parseOptions } from "#api/node/subcommand.ts";

@@ -1,3 +1,4 @@
+// @module-tag slow
 /** The Telemetry rows of an Elixir program. */
 
 import { expect, it } from "vitest";

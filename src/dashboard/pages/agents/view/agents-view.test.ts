@@ -1,3 +1,4 @@
+// @module-tag slow
 // The Agents page's picture, compared with the traces and the agents' own states.
 
 import { beforeAll, describe, expect, test } from "vitest";

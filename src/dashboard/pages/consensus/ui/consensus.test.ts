@@ -1,3 +1,4 @@
+// @module-tag slow
 // The Consensus page's buttons, columns and cards on real runs.
 
 import { createElement } from "react";

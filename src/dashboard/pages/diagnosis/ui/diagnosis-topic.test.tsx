@@ -1,4 +1,5 @@
 // @vitest-environment happy-dom
+// @module-tag slow
 import { renderToStaticMarkup } from "react-dom/server";
 import { describe, expect, test, vi } from "vitest";
 import type { Diagnosis, Moment, TreeProcess, UnsupervisedProcess } from "#elixir/diagnosis/report.ts";

@@ -1,3 +1,4 @@
+// @module-tag slow
 // The sequence diagram of Events, on a real run and on a small written history.
 import { describe, expect, test } from "vitest";
 import { eventIdText, parseEventId, whyChain } from "#analysis/narration/why.ts";

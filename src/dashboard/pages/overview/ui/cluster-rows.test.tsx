@@ -1,4 +1,5 @@
 // @vitest-environment happy-dom
+// @module-tag slow
 // What the Overview's rows show of each fault in a real run.
 
 import { renderToStaticMarkup } from "react-dom/server";

@@ -1,3 +1,4 @@
+// @module-tag slow
 // What the Overview says and draws of real runs.
 
 import { renderToStaticMarkup } from "react-dom/server";

@@ -1,3 +1,4 @@
+// @module-tag slow
 /** The Overview of Elixir applications that keep their state in servers, Agents, ETS, tasks and pools. */
 
 import { readFileSync } from "node:fs";

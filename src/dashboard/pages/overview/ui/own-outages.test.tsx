@@ -1,3 +1,4 @@
+// @module-tag slow
 /** What the pages and the summary say of a user's service that fails, hangs, crashes or is down. */
 
 import { renderToStaticMarkup } from "react-dom/server";

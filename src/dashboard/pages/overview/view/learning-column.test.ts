@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { expect, test } from "vitest";
 import { Run } from "#analysis/run/run.ts";
 import { giveInput } from "#beam/world/give-input.ts";

@@ -1,4 +1,5 @@
 // @vitest-environment happy-dom
+// @module-tag slow
 // The Registry page on a user's Elixir.
 import { expect, test } from "vitest";
 import type { Run } from "#analysis/run/run.ts";

@@ -1,3 +1,4 @@
+// @module-tag slow
 // The record of ownership against the registries themselves, and the cards that the page makes of it.
 import { expect, test } from "vitest";
 import { NAMES_MAX } from "#analysis/run/ownership-log.ts";

@@ -1,3 +1,4 @@
+// @module-tag slow
 // The overview's picture and the incident under each fault, on real runs without clients.
 
 import { beforeAll, beforeEach, expect, test } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag slow
 // What the search card says of the user's requests, above all of those that cannot be carried out.
 
 import { expect, test } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag slow
 // The cards against raw events and a second run, for three pairs of faults. The long tests have all pairs.
 
 import { expect, test } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag slow
 // The supervision page's data in real runs: exit forecasts, incarnations, explanations and restart budgets.
 
 import { beforeAll, describe, expect, test } from "vitest";

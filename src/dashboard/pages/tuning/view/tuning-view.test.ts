@@ -1,3 +1,4 @@
+// @module-tag slow
 // The path has each version with its cause, and the evidence follows the selected decision.
 
 import { expect, test } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag slow
 // What the pages and exports show of a user's own agents, compared with the states and messages of the run.
 
 import { readFileSync } from "node:fs";

@@ -1,3 +1,4 @@
+// @module-tag slow
 // The top of the Decisions page on real runs: what its experiments do, and what the picture and the sentence then say.
 
 import { expect, test } from "vitest";

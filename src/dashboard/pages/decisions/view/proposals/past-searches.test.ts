@@ -1,3 +1,4 @@
+// @module-tag slow
 // What Decisions shows of a vote that a constraint has decided, and of one that the loop has long forgotten.
 
 import { expect, test } from "vitest";

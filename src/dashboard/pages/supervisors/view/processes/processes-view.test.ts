@@ -1,3 +1,4 @@
+// @module-tag slow
 // The process table returns the requested rows at every size, also while the run changes.
 
 import { beforeAll, describe, expect, test } from "vitest";

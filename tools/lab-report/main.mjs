@@ -1,4 +1,4 @@
-// `node tools/test/lab-report.mjs LAB [SEEDS] [TITLE] [STAGE,…]`: for each solution of a built-in lab whose title contains TITLE, how many
+// `node tools/lab-report/main.mjs LAB [SEEDS] [TITLE] [STAGE,…]`: for each solution of a built-in lab whose title contains TITLE, how many
 // seeds fail each stage and why, and the CPU time of a run.
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
@@ -13,7 +13,7 @@ await build({
   logLevel: "error",
   ssr: { noExternal: true, target: "node" },
   build: {
-    ssr: "tools/test/lab-statistics.ts",
+    ssr: "tools/lab-report/statistics.ts",
     outDir,
     emptyOutDir: true,
     copyPublicDir: false,
@@ -21,5 +21,5 @@ await build({
   },
 });
 process.chdir(root);
-const { report } = await import(pathToFileURL(join(outDir, "lab-statistics.js")).href);
+const { report } = await import(pathToFileURL(join(outDir, "statistics.js")).href);
 await report(...process.argv.slice(2));

@@ -1,28 +1,23 @@
-// How the browser tests run. `npm run e2e` and `npm test` build the page, find a browser, serve dist/ and tell this
-// file through E2E_BASE_URL and CHROMIUM_PATH; started by hand, it finds a browser and serves the page itself.
+// How the browser tests run. Each test is in one project, by its tags.
 //
 // No test is left out by `.only`. Only the gate asks for a retry, because a test that passes at the second try may show a bug.
 import { defineConfig } from "playwright/test";
-import { findSpecBrowser, launchArguments, withoutCostlyFeatures } from "../tools/browser.mjs";
-
-const servedByHand = "http://localhost:4179/";
-const baseUrl = process.env["E2E_BASE_URL"] ?? servedByHand;
-const executablePath = process.env["CHROMIUM_PATH"] ?? (await findSpecBrowser());
+import { launchArguments, withoutCostlyFeatures } from "./tools/browser.mjs";
 
 // A service worker fetches some 600 files as it installs, and Playwright would follow each request. Without that,
 // `setOffline` and routes do not reach a service worker, so a spec that goes offline also stops its host.
 process.env["PLAYWRIGHT_DISABLE_SERVICE_WORKER_NETWORK"] = "1";
 
-// A page lives for seconds, too short to repay early optimisation or a small heap. The `engines` stage keeps V8's defaults.
+// A page lives for seconds, too short to repay early optimisation or a small heap. `mabeam engines` keeps V8's defaults.
 const V8_FLAGS = [
   ...["--invocation-count-for-maglev=2500", "--invocation-count-for-turbofan=20000", "--no-flush-bytecode"],
   ...["--min-semi-space-size=8", "--no-parallel-scavenge", "--no-memory-reducer"],
 ];
 
 export default defineConfig({
-  testDir: ".",
+  testDir: "e2e",
   testMatch: "**/*.spec.ts",
-  outputDir: "../test-results",
+  globalSetup: "./e2e/helpers/global-setup.ts",
   fullyParallel: true,
   forbidOnly: true,
   retries: 0,
@@ -32,7 +27,7 @@ export default defineConfig({
   expect: { timeout: 120_000 },
   reporter: "list",
   use: {
-    baseURL: baseUrl,
+    baseURL: process.env["E2E_BASE_URL"],
     headless: true,
     // Each test has an empty cache, so the server would compress every file again.
     extraHTTPHeaders: { "accept-encoding": "identity" },
@@ -42,10 +37,10 @@ export default defineConfig({
     screenshot: "only-on-failure",
     // Recording a trace slows every test down; pass `--trace on` to look into one.
     trace: "off",
-    // The offline cache has its own tests (app/offline.spec.ts).
+    // The offline cache has its own tests (e2e/app/offline.spec.ts).
     serviceWorkers: "block",
     launchOptions: {
-      executablePath,
+      executablePath: process.env["CHROMIUM_PATH"],
       args: [
         ...launchArguments(),
         // Chromium would start a spare renderer for each test, and end it unused.
@@ -54,16 +49,10 @@ export default defineConfig({
       ],
     },
   },
-  projects: [{ name: "chromium" }],
-  ...(baseUrl === servedByHand
-    ? {
-        webServer: {
-          command: "node ../tools/start.mjs",
-          url: servedByHand,
-          env: { PORT: "4179" },
-          reuseExistingServer: true,
-          timeout: 300_000,
-        },
-      }
-    : {}),
+  projects: [
+    // Naming the file saves loading all other specs.
+    { name: "smoke", grep: /@smoke/, testMatch: "pages/overview-faults.spec.ts" },
+    { name: "gate", grep: /@gate/ },
+    { name: "full", grepInvert: /@smoke|@gate/ },
+  ],
 });

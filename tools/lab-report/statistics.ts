@@ -1,4 +1,4 @@
-/** The part of lab-report.mjs that is bundled: how often each solution fails each stage, why, and what a run costs. */
+/** The part of main.mjs that is bundled: how often each solution fails each stage, why, and what a run costs. */
 
 import { runSeed } from "../../src/analysis/labs/check.ts";
 import { type LabSession, stageOf } from "../../src/analysis/labs/lab.ts";
