@@ -136,14 +136,29 @@ test("a camcorder's movie, which has the place in its frames, is refused", async
   expect(await publish("a.mp4", given)).toContain("where it was filmed");
 });
 
-test("an MP3 file that changes its sample rate is refused, and not cut short", async () => {
-  const given = readFixture("tags.mp3") + readFixture("faster.mp3");
-  expect(await publish("a.mp3", given)).toContain("encode it again");
+const apeTag = (items) => `${items}APETAGEX${little(2_000)}${little(items.length + 32)}${"\0".repeat(16)}`;
+
+test.each(["", apeTag("SECRET")])(
+  "an MP3 file that changes its sample rate is refused, and not cut short (%#)",
+  async (tag) => {
+    const given = readFixture("tags.mp3") + tag + readFixture("faster.mp3") + tag;
+    expect(await publish("a.mp3", given)).toContain("encode it again");
+  },
+);
+
+test("an MP3 file with large tags at both ends is published without them", async () => {
+  const cover = "SECRET".repeat(1_000);
+  const frame = `TXXX${big(cover.length)}\0\0${cover}`;
+  const size = big(((frame.length >> 7) << 8) | (frame.length & 127));
+  const sound = readFixture("faster.mp3").replace(/^.*?(?=\xff\xfb)/s, "");
+  const published = await publish("a.mp3", `ID3\x03\0\0${size}${frame}${sound}${apeTag(cover)}`);
+  expect([published.length > 4_000, published.includes("SECRET")]).toEqual([true, false]);
 });
 
 test.each([
   ["metadata", "uuidSECRETjp2c", "JPEG 2000 picture with metadata"],
-  ["none", "jp2hjp2cuuid", "%PDF"],
+  ["metadata after its pixels", "jp2cuuidSECRET", "JPEG 2000 picture with metadata"],
+  ["none", "jp2hjp2c", "%PDF"],
 ])("a PDF's JPEG 2000 picture with %s", async (_, picture, expected) => {
   const pdf = await PDFDocument.create();
   const stream = pdf.context.register(pdf.context.stream(picture, { Filter: "JPXDecode" }));
@@ -156,7 +171,15 @@ test("an SVG file's embedded SVG is cleaned too, and an embedded AVIF picture is
   expect(await publish("a.svg", embed("svg+xml", "<svg><!-- SECRET --><text>caf\xc3\xa9</text></svg>"))).toBe(
     embed("svg+xml", "<svg><text>caf\xc3\xa9</text></svg>"),
   );
-  expect(await publish("a.svg", embed("avif", readFixture("title.avif")))).toContain("embed a JPEG or PNG");
+  const avif = readFixture("title.avif");
+  const asText = `<svg><image href="data:image/svg+xml,${encodeURIComponent("<svg><!-- SECRET --></svg>")}"/></svg>`;
+  for (const given of [
+    embed("avif", avif),
+    embed("jpeg", avif),
+    embed("svg+xml", embed("avif", avif)),
+    asText,
+  ])
+    expect(await publish("a.svg", given)).toContain("embed a JPEG or PNG");
 });
 
 test("a movie under a name of code is refused", async () => {

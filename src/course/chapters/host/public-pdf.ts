@@ -64,11 +64,9 @@ function whyRefused(dict: PDFDict): string | undefined {
     : undefined;
 }
 
-/** A JPEG 2000 picture keeps EXIF and XMP in boxes of these types, before its pixels. */
+/** A JPEG 2000 picture keeps EXIF and XMP in boxes of these types. */
 function hasTaggedPhoto({ dict, contents }: PDFRawStream): boolean {
-  if (!readName(dict, "Filter").includes("/JPXDecode")) return false;
-  const [boxes = ""] = strFromU8(contents, true).split("jp2c", 1);
-  return /uuid|xml /.test(boxes);
+  return readName(dict, "Filter").includes("/JPXDecode") && /uuid|xml /.test(strFromU8(contents, true));
 }
 
 /** TeX embeds a photo's file whole, and ReportLab wraps it in a further filter. */

@@ -64,12 +64,17 @@ const CAMCORDER_MARK = "\x0c\x9a\x66MDPM";
 /** The room for an MP3 file's first frame, which describes it, and for a short tag at its end. */
 const MP3_EXTRAS_BYTES = 2_000;
 
-/** The library stops where an MP3 file changes its sample rate, as a joined one may. `file` begins with a tag, or with sound. */
+function readSize(digits: string, base: number): number {
+  return [...digits].reduce((size, digit) => base * size + digit.charCodeAt(0), 0);
+}
+
+/** The library stops where an MP3 file changes its sample rate, as a joined one may. Only its first and last tag may be missing. */
 function isMp3Whole(file: string, copy: ArrayBuffer): boolean {
-  const sizeDigits = file.startsWith("ID3") ? strToU8(file.slice(6, 10), true) : [];
-  const start = [...sizeDigits].reduce((size, digit) => 128 * size + digit, 0);
-  const [sound = ""] = file.slice(start).split("APETAGEX", 1);
-  return sound.length < copy.byteLength + MP3_EXTRAS_BYTES;
+  const firstTagBytes = file.startsWith("ID3") ? readSize(file.slice(6, 10), 128) : 0;
+  const footer = file.lastIndexOf("APETAGEX");
+  const lastTagBytes =
+    footer < 0 ? 0 : readSize([...file.slice(footer + 12, footer + 16)].reverse().join(""), 256);
+  return file.length - firstTagBytes - lastTagBytes < copy.byteLength + MP3_EXTRAS_BYTES;
 }
 
 async function canCopyTracks(input: Input, file: string): Promise<boolean> {

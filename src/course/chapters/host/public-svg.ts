@@ -89,9 +89,20 @@ function writeElement(
   return inner.length === 0 ? `<${tag}/>` : `<${tag}>${inner.join("")}</${name}>`;
 }
 
-function writeEmbeddedSvg(file: string): string {
-  const svg = writePublicSvg(file);
-  return svg.ok ? svg.value : file;
+/** An SVG picture that is embedded as text, and not in base64, with a comment or metadata. */
+const ANNOTATED_TEXT_SVG = /data:image\/svg\+xml(?![^,]*base64)[^"]*((!|%21)--|metadata)/i;
+
+/** Cleans the pictures that the markup embeds. BMP has no metadata. */
+function writeEmbeddedPictures(markup: string): Result<string> {
+  let isClean = !ANNOTATED_TEXT_SVG.test(markup);
+  const written = writePublicDataAddresses(markup, (file) => {
+    const inner = file.startsWith("BM") ? ok(file) : writePublicSvg(file);
+    isClean &&= inner.ok;
+    return inner.ok ? inner.value : "";
+  });
+  return isClean
+    ? ok(written)
+    : err("it embeds a picture whose metadata cannot be removed; embed a JPEG or PNG");
 }
 
 export function writePublicSvg(text: string): Result<string> {
@@ -104,9 +115,9 @@ export function writePublicSvg(text: string): Result<string> {
   const visible = writeElement(root, isDrawn, hidden);
   const used = new Set(visible.match(/(?<=#)[^\s"'()]+/g));
   const unused = hidden.filter((layer) => !listIds(layer).some((id) => used.has(id)));
-  const markup = writePublicDataAddresses(writeElement(root, isDrawn, unused), writeEmbeddedSvg);
-  if (/data:image\/(avif|hei[cf]|jxl|tiff)/i.test(markup))
-    return err("it embeds a picture whose metadata cannot be removed; embed a JPEG or PNG");
+  const written = writeEmbeddedPictures(writeElement(root, isDrawn, unused));
+  if (!written.ok) return written;
+  const markup = written.value;
   const declarations = [...entities]
     .filter(([reference]) => markup.includes(reference))
     .map(([reference, value]) => `<!ENTITY ${reference.slice(1, -1)} ${quote(value)}>`);
