@@ -4,7 +4,7 @@ import { afterDevelopment } from "./conditions.ts";
 import { mayMissPass, newsOf } from "./developments.ts";
 import { failuresNow, isRuledOut } from "./failures.ts";
 import { findLateHarm } from "./late-harm.ts";
-import { afterChange, afterTrial, afterUndo, newMemory, withRise } from "./remember.ts";
+import { afterChange, afterTrial, afterUndo, listUndoableValues, newMemory, withRise } from "./remember.ts";
 
 const S = 1_000_000;
 const SEVERE = { slos: ["answered"], isSevere: true };
@@ -208,6 +208,13 @@ test.each([
   ["a constraint that breaks after the probation", TWICE, { ms: 50, stale: 0.3 }, [16, "constraint"]],
 ])("the guard's answer to %s", (_what, memory, level, expected) => {
   expect(harmIn(memory, level)).toEqual(expected);
+});
+
+test("many steps for a gain do not make the guard forget a user's change", () => {
+  let memory = { ...stepTo(CHANGED, 10, 64, "firm"), load: 800 };
+  for (let size = 63; size > 43; size--) memory = changed(memory, 14, size);
+  expect(memory.earlier).toHaveLength(12);
+  expect(listUndoableValues(memory)[0].values.size).toBe(64);
 });
 
 test.each([

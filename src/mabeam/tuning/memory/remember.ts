@@ -55,7 +55,9 @@ export function afterChange(before: Memory, values: Values, nowUs: number, kind:
   if (kind === "repair" || before.misses.slos.length > 0) return { ...memory, earlier: [] };
   const left = { values: before.values, loss: before.baseline, load: before.load, leftUs: nowUs };
   const all = [...before.earlier, { ...left, isFirm: kind === "firm" }];
-  const earlier = all.length > KEPT.earlier ? all.toSpliced(1, 1) : all;
+  // An undo may end at the first entry, or at the one after a firm change, so those stay.
+  const dropped = all.findIndex(({ isFirm }, at) => at > 0 && !isFirm && !all[at - 1]?.isFirm);
+  const earlier = all.length > KEPT.earlier ? all.toSpliced(Math.max(1, dropped), 1) : all;
   return { ...memory, earlier: kind === "gain" ? earlier : withoutLevels(earlier) };
 }
 
