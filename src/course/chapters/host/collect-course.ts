@@ -64,7 +64,7 @@ interface Collection extends CourseSource {
  * The files that a chapter may link to besides Markdown and SVG: pictures, recordings, PDF, plain text, tables and code. Any other kind, such as HTML, a notebook or an Office file, can hide notes.
  */
 const LINKABLE =
-  /\.(a?png|jpe?g|gif|webp|avif|bmp|ico|mp[34]|m4[av]|mov|webm|og[gv]|wav|pdf|txt|log|[ct]sv|json|journal|plan|ya?ml|toml|exs?|[eh]rl|m?[jt]s|py|r|go|rs|java|c|cpp|h|sh|sql)$/i;
+  /\.(a?png|jpe?g|gif|webp|avif|bmp|ico|mp[34]|m4[av]|mov|webm|og[agv]|opus|wav|pdf|txt|log|[ct]sv|json|journal|plan|ya?ml|toml|exs?|[eh]rl|m?[jt]s|py|r|go|rs|java|c|cpp|h|sh|sql)$/i;
 
 /** The cause, if a file stays private unless its author asks. */
 function whyPrivate(source: CourseSource, path: string): string | undefined {
@@ -101,7 +101,7 @@ async function openSvg(source: CourseSource, path: string): Promise<Result<Uint8
 async function removeMetadata(path: string, bytes: Uint8Array): Promise<Result<Uint8Array>> {
   if (!LINKABLE.test(path)) return err("such a file can hide notes or comments; link to a PDF of it");
   if (/\.pdf$/i.test(path)) return (await loadCode(() => import("./public-pdf.ts"))).writePublicPdf(bytes);
-  if (/\.(mp[34]|m4[av]|mov|webm|og[gv]|wav)$/i.test(path))
+  if (/\.(mp[34]|m4[av]|mov|webm|og[agv]|opus|wav)$/i.test(path))
     return (await loadCode(() => import("./public-recording.ts"))).writePublicRecording(bytes);
   const picture = writePublicPicture(bytes);
   if (picture) return ok(picture);

@@ -182,6 +182,11 @@ test("an SVG file's embedded SVG is cleaned too, and an embedded AVIF picture is
     expect(await publish("a.svg", given)).toContain("embed a JPEG or PNG");
 });
 
+test.each(["a.opus", "a.oga"])("%s is cleaned as any Ogg file is", async (name) => {
+  const published = await publish(name, readFixture("tags.ogg"));
+  expect([published.startsWith("OggS"), published.includes("SECRET")]).toEqual([true, false]);
+});
+
 test("a movie under a name of code is refused", async () => {
   expect(await publish("camcorder.mts", readFixture("timed.mp4"))).toContain("is no picture");
 });
