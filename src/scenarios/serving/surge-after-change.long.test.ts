@@ -49,6 +49,15 @@ test("a cure is learnt although its queues still swing", () => {
   expect(play("learnt", "force", 8, 11, 45).bound).toBe(16);
 });
 
+test("a cure is learnt although the surge has first undone an old change of the agents", () => {
+  const parameters = { ...DEFAULT_SCENARIO.preset, trafficPattern: "steady" };
+  const { run, summaryAt } = playFeatures(parameters, traffic(32, 1_000), 35_006);
+  summaryAt(38);
+  const { nodes } = run.world;
+  expect(readTuning(nodes).rollbacks).toMatchObject([{ cause: "slo" }]);
+  expect(variableOf(readTeam(nodes), "inference_batch_size.up_to").value).toBe(16);
+});
+
 test("the controller does not wait for the probation", () => {
   expect(play("declared", "force", 2, 5).moves[0].atUs).toBeLessThan(5.3e6);
 });

@@ -93,11 +93,11 @@ export function planNote(tick: Tick, before: Monitor, unbooked: number): Partial
   const isDue =
     balance < 0 !== memory.balance < 0 ||
     Math.abs(unbooked) >= Math.max(BOOKED_MIN, Math.abs(memory.balance) / 2);
-  const isNewOverload =
-    backlog !== undefined &&
-    before.noBacklogTicks > TICKS_PER_SECOND &&
-    before.lossTicks < TICKS_PER_SECOND &&
-    !isDraining(tick);
+  const hasBegun =
+    before.noBacklogTicks > TICKS_PER_SECOND && before.lossTicks < TICKS_PER_SECOND && !isDraining(tick);
+  // An undo forgets the overload, because it blames the undone values. A surge that outlasts the undo is one all the same.
+  const outlastsUndo = memory.overload === null && tick.hasLoadRisen;
+  const isNewOverload = backlog !== undefined && (hasBegun || outlastsUndo);
   return {
     ...(isDue && { balance }),
     ...(isNewOverload && { overload: { values: memory.values, capacity: backlog.answered } }),

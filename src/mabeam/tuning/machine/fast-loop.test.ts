@@ -187,6 +187,16 @@ describe("the guard", () => {
     expect([log.pulse(5, beat), log.size()]).toMatchObject([[{ kind: "undo", warning }], size]);
   });
 
+  test.each([
+    ["a surge that outlasts the undos is noted as an overload", SURGE, { values: { size: 4 } }],
+    ["a backlog under the usual load is blamed on the undone values", SLOWDOWN, null],
+  ])("%s", (_what, beat, overload) => {
+    const log = openTuned();
+    const actions = [...log.pulse(5, beat), ...log.pulse(10, { ...beat, bad: 5 })];
+    expect(actions.map(({ kind }) => kind)).toEqual(["undo", "undo"]);
+    expect(log.memory()).toMatchObject({ overload });
+  });
+
   test("leaves a frozen variable alone", () => {
     const log = openTuned();
     log.put({ kind: "freeze", variable: "size", isFrozen: true });
