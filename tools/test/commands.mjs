@@ -83,7 +83,6 @@ function commandLine(program, args, reportFile) {
     case "playwright":
       return installed(program, [...args, "--add-reporter=json"]);
     case "biome":
-    case "tsc":
       return installed(program, args);
     case "nice":
       return [program, [...args.slice(0, 2), ...nodeCommand(args.slice(3)).flat()]];

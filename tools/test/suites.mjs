@@ -7,7 +7,7 @@ import { affectedTests } from "./changed-tests.mjs";
 /** @typedef {import("./commands.mjs").Suite} Suite */
 
 const INSTALL = "node tools/programs/install.mjs";
-const LINT_AND_TYPES = [["biome ci --colors=off ."], ["tsc -b"]];
+const LINT_AND_TYPES = [["biome ci --colors=off ."], ["node node_modules/typescript/bin/tsc -b"]];
 const BUILD = "node tools/build/build.mjs --logLevel warn";
 const ENGINES = "node tools/cli.mjs engines --engine chromium,all --runs 12";
 const GATE_PROJECTS = "--project=dom --project=long-gate --project=slow";
