@@ -60,11 +60,11 @@ export function gateSuite(changedFiles) {
 }
 
 /**
- * A feature's own tests, and the catalog-wide ones, which MABEAM_FEATURE limits to its scenarios.
+ * A scenario folder's own tests, and the catalog-wide ones, which MABEAM_FOLDER limits to its scenarios.
  *
  * @type {(folder: string) => string}
  */
-export function featureCommand(folder) {
+export function folderCommand(folder) {
   const catalog = ["golden", "random-faults", "strange-messages"].map(
     (name) => `src/catalog/${name}.test.ts`,
   );

@@ -3,9 +3,9 @@ import { parseArgs } from "node:util";
 import { scenarioFolders } from "../generate/scenario-folders.mjs";
 import { ensureInstalled } from "../install.mjs";
 import { changedFiles } from "./changed-tests.mjs";
-import { FULL, featureCommand, gateSuite, QUICK } from "./suites.mjs";
+import { FULL, folderCommand, gateSuite, QUICK } from "./suites.mjs";
 
-const USAGE = `usage: npm test -- [FEATURE] [--list]
+const USAGE = `usage: npm test -- [FOLDER] [--list]
        .ci/run [--since COMMIT] [--list]
        npm run test:full -- [--list]
 
@@ -39,14 +39,14 @@ async function main() {
   const changed = changedFiles(values.since);
   let suite = values.full ? FULL : values.gate ? gateSuite(changed) : QUICK;
   if (positionals.length > 0) {
-    const feature = positionals.join(" ");
-    const folder = scenarioFolders().get(feature);
+    const name = positionals.join(" ");
+    const folder = scenarioFolders().get(name);
     if (folder === undefined)
       throw new Error(
-        `There is no feature "${feature}". Choose from: ${[...scenarioFolders().keys()].join(", ")}`,
+        `There is no scenario folder "${name}". Choose from: ${[...scenarioFolders().keys()].join(", ")}`,
       );
-    process.env["MABEAM_FEATURE"] = feature;
-    suite = { main: [featureCommand(folder)], background: [] };
+    process.env["MABEAM_FOLDER"] = name;
+    suite = { main: [folderCommand(folder)], background: [] };
   }
   if (values.help || values.list) {
     print(values.help ? USAGE : `${[suite.setup ?? [], suite.main, suite.background].flat(2).join("\n")}\n`);
