@@ -87,6 +87,8 @@ export default defineConfig(({ isSsrBuild, mode }) => ({
   },
   build: {
     target: "es2025",
+    // Nested rules are flattened, because the static pages take only the rules that their markup uses.
+    cssTarget: "es2022",
     manifest: true,
     // Sizes are limited by the budgets instead (tools/build/bundle-budget.mjs).
     chunkSizeWarningLimit: Number.POSITIVE_INFINITY,
